@@ -1,9 +1,9 @@
 @testable import NodeTable
 import TerminalUI
 import RaftSim
-import Narrators
 import Testing
 
+@testable import Narrators
 @testable import Visualizer
 
 @Suite("Headlines")
@@ -88,19 +88,22 @@ struct HeadlineTests {
         #expect(text(of: model) == "n4 cannot reach n5")
     }
 
-    @Test("when several voters refuse at one moment, each row's headline names its own voter")
-    func simultaneousRefusals() {
+    @Test("at a row that is no stop, the headline tells the last stop or the state")
+    func betweenStops() {
         var model = modelAfter(Self.tie)
-        var refusals = 0
+        var lastStop: String = text(of: model)
+        var passed = 0
         while model.world.leader == nil {
             press("c", on: &model)
-            guard let row = model.explainedRow.map(model.headline), row.contains("refuses") else {
+            let event: Event? = model.explainedRow.map { model.history.events[$0.headline] }
+            guard event?.news.endsStep == false else {
+                lastStop = text(of: model)
                 continue
             }
-            #expect(row.hasPrefix(text(of: model)))
-            refusals += 1
+            #expect([lastStop, "n1 and n2 are candidates in term 1"].contains(text(of: model)))
+            passed += 1
         }
-        #expect(refusals > 2)
+        #expect(passed > 2)
     }
 
     private func text(of model: Model) -> String {

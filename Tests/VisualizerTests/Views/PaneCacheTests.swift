@@ -107,7 +107,7 @@ struct PaneCacheTests {
             return frame(model, &panes).new
         }
         #expect(new(after: "2").count == 6)
-        #expect(new(after: "j") == [.nodes, .history, .why])
+        #expect(new(after: "j") == [.nodes, .why])
         #expect(new(after: ":") == [])
         #expect(new(after: "crash n1") == [])
         #expect(new(after: "\n").count == 6)

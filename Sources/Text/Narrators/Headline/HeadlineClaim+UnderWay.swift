@@ -16,7 +16,8 @@ extension HeadlineClaim {
                 return .backlog(UncommittedEntries(of: raft, in: world))
             }
         }
-        let held: Message? = world.network.flightsInOrder.last { $0.isHeld }?.message
+        let held: Message? = world.network.flights.filter { $0.isHeld }
+            .max { $0.number < $1.number }?.message
         return held.map { .held(from: $0.from, to: $0.to) }
     }
 
@@ -30,7 +31,8 @@ extension HeadlineClaim {
         guard let term = campaigns.map({ $0.term }).max(), term > world.leaders.first?.term ?? 0
         else { return nil }
         let rivals: [CampaignProgress] = campaigns.filter { $0.term == term }
-        return race(of: rivals.first { !$0.isPreVote } ?? rivals[0], isNew: hasJustStarted, in: world)
+        return race(
+            of: rivals.first { !$0.isPreVote } ?? rivals[0], isNew: hasJustStarted, in: world)
     }
 
     /// A campaign, together with its rivals if it has any.

@@ -105,7 +105,10 @@ package enum HeadlineClaim: Sendable {
     ) {
         if let write = WriteClaim(subject, in: world, access) {
             self = .write(write)
-        } else if case let requests = world.requests(sentWith: subject), !requests.isEmpty {
+        } else if case let requests = world.requests(sentWith: subject),
+            requests.count > 1 || requests.count == 1 && world.latestUserRequest?.position == nil
+        {
+            // A single request that is in the log already is told as the leader's backlog.
             self = .requests(requests)
         } else if let news = HeadlineEvent(about: subject, in: world, events),
             news.holds(in: world, access)

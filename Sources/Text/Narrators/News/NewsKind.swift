@@ -145,7 +145,8 @@ struct NewsKind {
         switch fact {
         case .roleChanged(let change) where change.to == .follower: classify(following: change)
         case .roleChanged(let change):
-            topic = change.to == .leader ? .leads : change.to == .candidate ? .campaigns : .asksFirst
+            topic =
+                change.to == .leader ? .leads : change.to == .candidate ? .campaigns : .asksFirst
             classify(takingRole: change.to)
         case .voteGranted(_, _, _, _, let isPreVote):
             topic = isPreVote ? .asksFirst : .campaigns

@@ -129,7 +129,9 @@ package struct ComparisonViewModel: Sendable {
             runs[side].go(to: time)
             let history = runs[side].history
             history.forecast(limit: history.tipMoves - history.moves) { events in
-                if let event = events.first(where: \.news.isHighlight) { next = min(next, event.time) }
+                if let event = events.first(where: \.news.isHighlight) {
+                    next = min(next, event.time)
+                }
                 return events.first?.time ?? .start < next
             }
         }
