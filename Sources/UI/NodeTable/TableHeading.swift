@@ -142,8 +142,11 @@ struct TableHeading: Localizing {
             return forms("ballot.foldedPast", count: count) + counts
         }
         let nodes: String = l10n.list(NodeSet(campaigns.map(\.candidate)))
-        return forms(
-            campaigns.allSatisfy(\.isPreVote) ? "ballot.foldedPreVotes" : "ballot.folded",
-            ["nodes": nodes, "terms": (first...last).text(scene.glyphs)]) + counts
+        let terms: String = (first...last).text(scene.glyphs)
+        guard !campaigns.allSatisfy(\.isPreVote) else {
+            return forms("ballot.foldedPreVotes", ["nodes": nodes, "terms": terms]) + counts
+        }
+        return forms("ballot.folded", count: last - first + 1, ["nodes": nodes, "terms": terms])
+            + counts
     }
 }
