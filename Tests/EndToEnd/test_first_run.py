@@ -63,6 +63,20 @@ def test_only_a_terminal_gets_the_options_of_the_tour(program, folder):
     assert "gc-limit=32" in piped.read_text()
 
 
+def test_ten_commands_compact_the_log_also_on_a_later_start(program, folder):
+    with Pane(100, 30, folder) as pane:
+        pane.run(quoted(program))
+        pane.until(GREETING.decode(), seconds=30)
+        pane.press("q")
+        pane.until("exit=0")
+        pane.run(quoted(program, "--seed", "7"))
+        pane.until("PAUSED")
+        pane.enter(":run 1s")
+        pane.press("P")
+        pane.enter(":run 2s")
+        pane.until(r"compacted.*\n.*1–\d+")
+
+
 @pytest.mark.parametrize(
     ("arguments", "code", "advice"),
     [

@@ -154,7 +154,7 @@ struct CauseCheckTests {
     @Test(
         "headlines name what stands in the way",
         arguments: [
-            ("crash n1; crash n2; campaign n3; run 20ms", "n3 cannot hear back from a majority"),
+            ("crash n1; crash n2; campaign n3; run 20ms", "only 1 of 3 voters is running"),
             ("crash n2; crash n3; run 300ms", "only 1 of 3 voters is running"),
             ("crash n3; run 1ms; transfer n1 n3; run 5ms", "n1 cannot hear back from n3"),
         ])

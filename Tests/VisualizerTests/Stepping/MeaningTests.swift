@@ -44,7 +44,7 @@ struct MeaningTests {
         var user = try Stepper(Self.threeDown)
         #expect(user.model.headline.more == Self.tooFew)
         let lines: [String] = user.stops(limit: 6) { $0.model.headline.more }
-        #expect(lines.allSatisfy { $0.contains("majority") }, "\(lines)")
+        #expect(Set(lines) == [Self.tooFew], "\(lines)")
 
         user = try Stepper(Self.minority + "\npropose n1 put x 1")
         #expect(user.model.headline.more.contains("acknowledgments"))

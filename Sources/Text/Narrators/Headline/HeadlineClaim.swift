@@ -222,9 +222,12 @@ package enum HeadlineClaim: Sendable {
             return .victory(news, voters: world.votes(for: node.id)?.granted ?? raft.grants)
         case .asksFirst, .campaigns:
             guard let own = CampaignProgress(of: node.id, in: world) else { return nil }
-            var isNew = false
-            if case .fact(.election(.roleChanged)) = news.event.kind { isNew = true }
-            return race(of: own, isNew: isNew, in: world)
+            guard case .fact(.election(.roleChanged(let change))) = news.event.kind else {
+                return race(of: own, isNew: false, in: world)
+            }
+            // Another try leaves the list of pre-candidates as it was, so the node is named.
+            let isRetry: Bool = change.from == .preCandidate && change.to == .preCandidate
+            return isRetry ? .campaign(own, isNew: true) : race(of: own, isNew: true, in: world)
         case .pending: return .backlog(UncommittedEntries(of: raft, in: world))
         case .handsOver: return transfer(at: raft, in: world)
         case .readWaits: return waitingRead(at: raft)

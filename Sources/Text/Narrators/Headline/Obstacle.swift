@@ -4,7 +4,8 @@ import RaftSim
 /// depends only on faults and roles, so it stays the same from one term to the next.
 package enum Obstacle: Equatable, Sendable {
     case tooFewRunning(NodeSet, Quorum)
-    /// A leader or candidate, and the voters that are cut off together with it.
+    /// A leader or candidate can't reach a majority. The nodes are all that can't, because they
+    /// take turns as candidates.
     case cutOff(NodeSet)
 
     /// - Returns: nil if there is none. A log doesn't tell which nodes and links work.
@@ -17,15 +18,13 @@ package enum Obstacle: Equatable, Sendable {
             self = .tooFewRunning(running.intersection(quorum.voters), quorum)
             return
         }
-        var side: NodeSet = []
-        for id in running where world.state(of: id).role ?? .follower != .follower {
-            guard !side.contains(id), !world.reachesMajority(id) else { continue }
-            let voters: NodeSet = world.reachable(from: id).intersection(
-                world.quorum(of: id).voters)
-            side = side.union([id]).union(NodeSet(voters.filter { !world.reachesMajority($0) }))
+        let campaigners: [NodeID] = running.filter {
+            world.state(of: $0).role.map { $0 != .follower } ?? false
         }
-        guard !side.isEmpty else { return nil }
-        self = .cutOff(side)
+        guard !campaigners.allSatisfy(world.reachesMajority) else { return nil }
+        let voters: NodeSet = running.intersection(world.clusterQuorum.voters)
+        self = .cutOff(
+            NodeSet(voters.union(NodeSet(campaigners)).filter { !world.reachesMajority($0) }))
     }
 
     /// Whether it is in the way of all of some nodes. No nodes stand for the whole cluster.
@@ -54,9 +53,8 @@ extension HeadlineClaim {
     /// It is empty for a detail about the whole cluster, and nil for a reason.
     var routineSubject: NodeSet? {
         switch self {
-        case .campaign(let campaign, _): campaign.isRoutine ? [campaign.node] : nil
-        case .vote(let vote):
-            !vote.isCounted || vote.campaign.isRoutine ? [vote.campaign.node] : nil
+        case .campaign(let campaign, _): campaign.routineSubject
+        case .vote(let vote): vote.isCounted ? vote.campaign.routineSubject : [vote.campaign.node]
         case .contest(let rivals), .election(let rivals, _): NodeSet(rivals.map { $0.node })
         case .backlog(let backlog): backlog.isRoutine ? [backlog.leader] : nil
         case .write(let write): write.backlog.flatMap { $0.isRoutine ? [$0.leader] : nil }
@@ -64,7 +62,7 @@ extension HeadlineClaim {
         case .requests(let requests): [requests[0].node]
         case .leader(let leader, _, _): [leader]
         case .crash(_, let loss): loss.count == 0 ? [] : nil
-        case .event(let news): [.restarted, .termLost].contains(news.topic) ? [] : nil
+        case .event(let news): [.restarted, .frozen, .termLost].contains(news.topic) ? [] : nil
         case .nextTimeout, .leaderless: []
         default: nil
         }
@@ -72,11 +70,12 @@ extension HeadlineClaim {
 }
 
 extension CampaignProgress {
-    /// Whether it merely waits, as far as `rest` says.
-    fileprivate var isRoutine: Bool {
+    fileprivate var routineSubject: NodeSet? {
         switch rest {
-        case .ownVote, .silence, .inFlight: true
-        case .isolated, .noMajority, .lost, .refused: false
+        case .ownVote, .silence, .inFlight: [node]
+        // This says that it is cut off, but not that the others are down.
+        case .noMajority: []
+        case .isolated, .lost, .refused: nil
         }
     }
 }

@@ -13,7 +13,9 @@ package struct VoteClaim: Sendable {
         case .fact(.election(.voteGranted(_, _, let term, let candidate, _)))
         where world.campaigns.latest(of: candidate)?.term == term:
             (voter, isCounted) = (news.event.node, false)
-        case .fact(.election(.voteCounted(let node, true, _, _, _, _))) where !news.event.isRepeat:
+        case .fact(.election(.voteCounted(let node, true, _, let grants, _, _)))
+        where !news.event.isRepeat
+            && world.campaigns.latest(of: news.subject)?.votes.granted == grants:
             (voter, isCounted) = (node, true)
         default: return nil
         }
