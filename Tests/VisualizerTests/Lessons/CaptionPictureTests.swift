@@ -44,6 +44,6 @@ struct CaptionPictureTests {
         var model = try modelPresenting(lesson: "exercise-old-entry")
         try turnPages(of: &model, to: "page 3 of")
         press("p\n:run 100ms\n", on: &model)
-        #expect(screen(of: model).text.contains("You have solved the exercise."))
+        #expect(screen(of: model).text.contains("reached: Get entry 2 applied"))
     }
 }
