@@ -306,8 +306,6 @@ SCENES = {
     install_in_two_writes: {"snapshot.halfInstalled", "snapshot.logIsOld"},
     lose_some_chunks: {"why.reason.sentBefore"},
     elect_after_a_pre_vote: {
-        "headline.grantsPreVote",
-        "headline.countsPreVote",
         "headline.grantsVote",
         "headline.countsVote",
         "headline.notCountedYet",

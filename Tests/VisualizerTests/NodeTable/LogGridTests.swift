@@ -112,7 +112,7 @@ private struct GridReader {
     ) {
         let cells: [Cell] = band.rows.flatMap { y in columns.map { buffer[$0, y] } }
         let text = String(String.UnicodeScalarView(cells.map(\.scalar)))
-        let solid: Fill = isGray ? .pale : .deep
+        let solid: Fill = isGray && model.hasTints ? .pale : .deep
         let seen: Seen =
             if text.contains("!") {
                 .conflicting

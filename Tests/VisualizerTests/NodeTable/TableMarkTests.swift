@@ -124,7 +124,7 @@ struct TableMarkTests {
         for (node, index) in [(2, 2), (2, 1), (3, 2)] {
             let cell = buffer[axis.middle(of: index), try #require(table.point(of: NodeID(node))).y]
             let isNamed: Bool = node == 2 && index == 2
-            #expect(cell.modifiers.fill == (isNamed ? .deep : .pale))
+            #expect(cell.modifiers.fill == .deep)
             #expect((cell.style == .term(1)) == isNamed)
         }
         press("x", on: &model)

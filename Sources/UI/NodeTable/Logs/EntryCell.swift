@@ -31,7 +31,8 @@ struct EntryCell {
         // A narrow cell has a blank before it, and a full one half a blank on each side.
         let body: Range<Int> = isNarrow ? columns.dropFirst() : columns
         if state == .committed {
-            drawSolid(Slab(columns: body, band: band, ink: fill, hasSides: !isNarrow), &canvas)
+            drawSolid(
+                Slab(columns: body, band: band, ink: fill(canvas), hasSides: !isNarrow), &canvas)
         } else if isNarrow {
             drawNarrowHollow(in: body, band, on: &canvas)
         } else if band.isTall, canvas.glyphs == .unicode {
@@ -41,8 +42,11 @@ struct EntryCell {
         }
     }
 
-    /// A deep gray would be the lightest part of a crashed node.
-    private var fill: Ink { color.with(isGray ? .pale : .deep) }
+    /// A deep gray would be the lightest part of a crashed node. But without tints, a pale cell has
+    /// no fill, and would look as if it were not committed.
+    private func fill(_ canvas: borrowing Canvas) -> Ink {
+        color.with(isGray && canvas.hasTints ? .pale : .deep)
+    }
 
     private func drawSolid(_ slab: Slab, _ canvas: inout Canvas) {
         slab.drawBody(on: &canvas)

@@ -6,7 +6,7 @@ from ..truth import Truth
 from .narration import narrated, narrates, recorded
 from .registry import claim
 
-GRANTS = ("headline.grantsVote", "headline.grantsPreVote")
+GRANTS = ("headline.grantsVote",)
 REASONS = {
     "headline.news.logBehind": "logBehind",
     "headline.news.votedAlready": "alreadyVoted",
@@ -17,9 +17,7 @@ REASONS = {
 # Votes
 
 narrates("headline.grantsVote", "voteGranted", "voter=node node=candidate term", preVote=False)
-narrates("headline.grantsPreVote", "voteGranted", "voter=node node=candidate term", preVote=True)
 narrates("headline.countsVote", "voteCounted", "node voter term", granted=True, preVote=False)
-narrates("headline.countsPreVote", "voteCounted", "node voter term", granted=True, preVote=True)
 for key, reason in REASONS.items():
     narrates(key, "voteRefused", "node candidate", reason=reason)
 
@@ -34,7 +32,7 @@ def vote_is_not_counted(s: Sentence, truth: Truth) -> bool:
     return truth.nodes[s["node"]].is_campaigning and voter not in _counted(s["node"], truth)
 
 
-@claim("headline.countsVote", "headline.countsPreVote")
+@claim("headline.countsVote")
 def vote_is_counted(s: Sentence, truth: Truth) -> bool:
     return s["voter"] in _counted(s["node"], truth)
 

@@ -153,7 +153,9 @@ struct TimelineLane {
             (filler, color) = (glyphs.campaign, .roleCandidate)
             let role: String = l10n.say(
                 slice.role == .candidate ? "rows.candidate" : "rows.asksFirst")
-            let texts: [String] = ["\(role) t\(slice.term)", "t\(slice.term)"]
+            // That it is cut off matters more than the word for its role.
+            let named: [String] = slice.reach == .majority ? ["\(role) t\(slice.term)"] : []
+            let texts: [String] = named + ["t\(slice.term)"]
             labels = end - x > 5 ? texts.map { "\(glyphs.campaign) \($0) " } : []
             canvas.marks.symbols.insert(.candidate)
         case .follower:
