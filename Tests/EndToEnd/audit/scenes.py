@@ -189,6 +189,33 @@ def elect_after_a_pre_vote(player: Player) -> None:
     _watch(player, 1, 100)
 
 
+def lose_the_majority(player: Player) -> None:
+    """First n4 and n5 are cut off, and then the nodes crash one by one."""
+    _do(player, "cluster nodes=5 seed=7", "campaign n1", "run 100ms")
+    player.partition({4, 5})
+    player.do("campaign n4")
+    _watch(player, 4, 8)
+    player.heal()
+    for id in (1, 2, 3, 5, 4):
+        player.do(f"crash n{id}")
+        player.glance(id)
+        player.do("run 120ms")
+        player.glance(id)
+
+
+def lose_a_joint_majority(player: Player) -> None:
+    _elect(player)
+    _do(player, "change n1 r3 transition=explicit", "run 100ms", "crash n2")
+    player.glance(1)
+
+
+def ask_for_pre_votes_together(player: Player) -> None:
+    _do(player, "cluster nodes=3 seed=1 prevote=on", "timeout n1", "timeout n2")
+    player.glance(1)
+    _do(player, "crash n2", "crash n3", "run 110ms")
+    player.glance(1)
+
+
 def repair_a_conflict(player: Player) -> None:
     """n1 has entry 1 from term 1, and the new leader n3 has three entries from term 2."""
     _elect(player, "paper")
@@ -305,6 +332,12 @@ SCENES = {
     campaign_too_late: {"headline.news.knowsLeader"},
     install_in_two_writes: {"snapshot.halfInstalled", "snapshot.logIsOld"},
     lose_some_chunks: {"why.reason.sentBefore"},
+    lose_the_majority: {
+        *("obstacle.cutOff", "obstacle.tooFewRunning", "obstacle.noneRunning"),
+        "headline.isCandidate",
+    },
+    lose_a_joint_majority: {"obstacle.tooFewForBoth"},
+    ask_for_pre_votes_together: {"headline.preCompete", "headline.isPreCandidate"},
     elect_after_a_pre_vote: {
         "headline.grantsVote",
         "headline.countsVote",
