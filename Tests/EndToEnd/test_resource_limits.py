@@ -14,7 +14,7 @@ CANNOT_WRITE = "cannot be written"
 NOTHING_RECORDED = "nothing was recorded"
 RECORDING_SAVED = "recorded in"
 RECORDING_STOPPED = b"not recorded"
-FIRST_FRAME = [b"no leader", b"election timer", b"History"]
+FIRST_FRAME = [b"No leader", b"election timer", b"partition, heal"]
 
 
 def with_file_limit(program, kibibytes):
@@ -80,9 +80,8 @@ def test_a_caption_edit_that_does_not_fit_keeps_the_old_caption(program, folder)
 
 def test_ui_reports_a_recording_that_cannot_grow_and_keeps_running(program, folder):
     with PtyProcess([BASH, *with_file_limit(program, 1), "--seed", "3"], folder) as process:
-        # A frame is larger than the terminal's buffer, so it arrives in several parts.
-        for text in [GREETING, *FIRST_FRAME]:
-            process.until(text)
+        process.until(GREETING)
+        assert [text for text in FIRST_FRAME if text not in process.output] == []
         for line in [":crash n1\r", ":restart n1\r"] * 40:
             process.send(line)
             process.read(quiet=0.05)
