@@ -46,7 +46,7 @@ def test_lesson_explains_a_split_vote_and_says_how_to_return_to_its_page(program
         pane.run(quoted(program, "split-vote", "--from", "5"))
         pane.until("page 5 of", seconds=30)
         pane.press("w")
-        pane.until("w its cause")
+        pane.until("a winner needs 3 of the 4 voters")
         pane.press("q")
         pane.until("raftarium split-vote --from 5")
 
