@@ -42,7 +42,7 @@ struct TableTruthTests {
         #expect(band.contains(label), "\(band)")
     }
 
-    @Test("a ballot compares two logs only while they are as the voter saw them")
+    @Test("a ballot compares two logs as the voter saw them")
     func comparison() throws {
         var model = model(
             "cluster nodes=3 rules=paper election=1000; campaign n1; run 50ms; cut n1 -> n3; "
@@ -51,8 +51,29 @@ struct TableTruthTests {
         #expect(try model.band(of: 2).contains("no"))
         model.setUp("campaign n2\nrun until leader == n2")
         #expect(try model.band(of: 3).contains("< n2's"))
-        model.setUp("run until n3.last == 1")
-        #expect(try !model.band(of: 3).contains("< n2's"))
+    }
+
+    @Test("in Figure 8, an old ballot doesn't compare logs that have grown since")
+    func staleComparison() throws {
+        let model = model(
+            """
+            cluster nodes=5 rules=paper seed=1 election=1000 latency=5ms disk=1ms
+            campaign n2; run 50ms; propose n2 put x 1
+            run 200ms; campaign n1; run until leader == n1 within 50ms
+            cut n1 -> n3; cut n1 -> n4; cut n1 -> n5
+            propose n1 put x 2; run until n2.last == 2 within 50ms; run 2ms
+            crash n1; heal; campaign n5
+            run until leader == n5 within 50ms; isolate n5; propose n5 put x 3
+            run 5ms; crash n5; heal
+            restart n1; cut n1 -> n4; cut n1 -> n5
+            campaign n1; run 30ms; campaign n1
+            run until leader == n1 within 50ms; run until n3.last == 2 within 50ms; run 40ms
+            cut n1 -> n2; cut n1 -> n3; propose n1 put x 4
+            run 5ms; crash n1; restart n5
+            heal; campaign n5; run 30ms
+            """)
+        #expect(try model.heading.contains("n1 wins"))
+        #expect(try !model.band(of: 3).contains("< n1's"))
     }
 
     @Test("the loss of a vote request doesn't label the winner's messages")
