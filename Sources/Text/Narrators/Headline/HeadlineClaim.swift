@@ -82,7 +82,8 @@ package enum HeadlineClaim: Sendable {
         if let news = HeadlineEvent.lastStop(in: events, world, access) {
             let claim = HeadlineClaim(news, world, access, events)
             // At the last change before a lull, an earlier step's news would pass for this step's.
-            if subject == nil || subject?.event.step == news.event.step || claim.tellsOutcome {
+            let isOldNews: Bool = subject.map { $0.event.step != news.event.step } ?? false
+            if !isOldNews || claim.tellsOutcome {
                 self = claim
                 return
             }
@@ -105,10 +106,7 @@ package enum HeadlineClaim: Sendable {
     ) {
         if let write = WriteClaim(subject, in: world, access) {
             self = .write(write)
-        } else if case let requests = world.requests(sentWith: subject),
-            requests.count > 1 || requests.count == 1 && world.latestUserRequest?.position == nil
-        {
-            // A single request that is in the log already is told as the leader's backlog.
+        } else if let requests = Self.queuedRequests(sentWith: subject, in: world) {
             self = .requests(requests)
         } else if let news = HeadlineEvent(about: subject, in: world, events),
             news.holds(in: world, access)
@@ -137,6 +135,15 @@ package enum HeadlineClaim: Sendable {
         let claim: Self = Self.claim(news, world, access).onlyNewCommits(events)
         self =
             Self.snapshot(interruptedBy: news, in: world).map { .interruption(claim, $0) } ?? claim
+    }
+
+    /// Nil for a single request that is in the log already, which is told as the leader's backlog.
+    private static func queuedRequests(sentWith event: Event, in world: Simulation)
+        -> [UserRequest]?
+    {
+        let requests: [UserRequest] = world.requests(sentWith: event)
+        let isAppended: Bool = requests.count == 1 && world.latestUserRequest?.position != nil
+        return requests.isEmpty || isAppended ? nil : requests
     }
 
     private static func snapshot(interruptedBy news: HeadlineEvent, in world: Simulation)
