@@ -1,10 +1,10 @@
-@testable import SideViews
 import RaftSim
 import RaftTrials
 import TestSupport
 import Testing
 
 @testable import Narrators
+@testable import SideViews
 @testable import Visualizer
 
 /// The seeds that one of a test's two parallel cases tries.
@@ -301,6 +301,7 @@ private struct Audit {
         }
         switch claim {
         case .commandLost(_, let request): doomed.insert(request.position ?? .zero)
+        case .lostContest(let rivals): predictDefeat(of: rivals, but: [])
         case .deletion(_, let lost, _): doomed.formUnion(lost.compactMap(\.position))
         default: break
         }

@@ -86,14 +86,14 @@ struct AnnotatedSchedule: Localizing {
         if new.role == .candidate, grants.allSatisfy({ $0.to == step.node }),
             new.term != old.term || old.role != .candidate
         {
-            effects.append(say("attach.effect.campaigns", ["node": node, "term": new.term]))
+            effects.append(Deed.campaign(new.term).clause(by: step.node, l10n))
         } else if new.role == .leader, new.term != old.term || old.role != .leader {
-            effects.append(say("attach.effect.leads", ["node": node, "term": new.term]))
+            effects.append(Deed.victory(new.term).clause(by: step.node, l10n))
         } else if new.role == .follower, old.role == .leader {
-            effects.append(say("attach.effect.stepsDown", ["node": node]))
+            effects.append(Deed.stepDown.clause(by: step.node, l10n))
         }
         for flight in grants {
-            effects.append(say("attach.effect.votes", ["node": node, "other": "\(flight.to)"]))
+            effects.append(Deed.vote(for: flight.to, new.term).clause(by: step.node, l10n))
         }
         if !step.answer.applied.contains(where: \.isSnapshot), let log = new.log,
             let before = old.log, new.role == old.role,
@@ -112,7 +112,7 @@ struct AnnotatedSchedule: Localizing {
             effects.append(say("attach.effect.truncates", ["node": node, "index": base]))
         }
         if new.role == .leader, let commit = new.commit, commit > old.commit ?? .max {
-            effects.append(say("attach.effect.commits", ["node": node, "index": commit]))
+            effects.append(Deed.commit(commit...commit).clause(by: step.node, l10n))
         }
         return effects
     }

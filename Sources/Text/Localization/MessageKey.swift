@@ -29,6 +29,7 @@ package struct MessageKey: Hashable, Sendable, ExpressibleByStringLiteral, Custo
     /// The retired keys, by TOML table.
     private static let retired: [String: [String]] = [
         "attach": ["ownSnapshots", "showedAt"],
+        "attach.effect": ["campaigns", "leads", "stepsDown", "votes", "commits"],
         "attach.fault": ["unplannedSnapshots"],
         "attach.pause": ["note"],
         "attach.remaining": ["snapshots"],
@@ -46,7 +47,7 @@ package struct MessageKey: Hashable, Sendable, ExpressibleByStringLiteral, Custo
         "clients": ["more", "title"],
         "comparison": [
             "committed", "differsAt", "leader", "noLeader", "noViolation", "outcome", "sameAt",
-            "sameOutcome", "similarOutcome", "violation",
+            "sameOutcome", "similarOutcome", "violation", "campaigns", "votes", "stepsDown",
         ],
         "disk": ["disk", "keys", "takingOver", "termVote", "tornBatch", "unsynced"],
         "event": ["commandProposed"],
@@ -70,8 +71,11 @@ package struct MessageKey: Hashable, Sendable, ExpressibleByStringLiteral, Custo
         "headline": [
             "chunks", "copies", "copiesOfFirst", "hasVotes", "jointCopies", "jointVotes",
             "oneEntry", "part", "parts", "readLater", "severalEntries", "votes", "wouldVote",
+            "grantsPreVote", "countsPreVote",
         ],
-        "headline.more": ["compacts", "needsSnapshot", "readWaits", "snapshotFailed"],
+        "headline.more": [
+            "compacts", "needsSnapshot", "readWaits", "snapshotFailed", "asksFirst", "campaigns",
+        ],
         "headline.news": ["compacts", "needsSnapshot", "snapshotFailed"],
         "help.signs": [
             "boundaries", "changes", "chunks", "conflict", "copies", "heartbeat", "log", "messages",
@@ -135,7 +139,7 @@ package struct MessageKey: Hashable, Sendable, ExpressibleByStringLiteral, Custo
             "majority", "sendsSnapshot", "isDown", "isApart", "indexes", "running", "state",
             "key",
         ],
-        "playback": ["confirms"],
+        "playback": ["confirms", "commits"],
         "request": ["byYou", "held"],
         "request.detail": ["persisted", "proposed", "queued", "waits"],
         "request.stage": [
@@ -156,7 +160,7 @@ package struct MessageKey: Hashable, Sendable, ExpressibleByStringLiteral, Custo
             "follower", "frozen", "hidden", "laneEnd", "leader", "learner", "message", "notOnDisk",
             "timer", "truncated", "truncates", "wall",
         ],
-        "seen": ["nowBelowIsWhat"],
+        "seen": ["nowBelowIsWhat", "voted", "asksFirst", "stands", "leads"],
         "screen": [
             "notNow", "nowBelowIsWhat",
             "acked", "applied", "branch", "copies", "engine", "follow", "leader", "leaderOfTerm",
@@ -188,8 +192,9 @@ package struct MessageKey: Hashable, Sendable, ExpressibleByStringLiteral, Custo
             "votesAreSplit", "becauseTermWasLost", "theVotesWereSplit", "nobodyCanWin",
             "bothMajoritiesMustHold", "butSomethingComes", "butSomethingLeaves",
             "entryOfHoldItKnows", "isToldOfTerm", "leaderCanReach", "log", "log2", "logNewer",
-            "pressToProposeA", "readNeedsQuorum", "rivalMayReplace",
-            "sendsWhatFollowsFrom", "soItWouldWin", "soItWouldWinUnless", "theLogsDoNot",
+            "pressToProposeA", "readNeedsQuorum", "rivalMayReplace", "sendsWhatFollowsFrom",
+            "soItWouldWin", "soItWouldWinUnless", "theLogsDoNot", "asksForVotesNow",
+            "askForVotesAt",
         ],
         "why.silence": ["frozen", "linkCut", "lostOrLate"],
         "wire": [

@@ -1,5 +1,5 @@
-import TestSupport
 import RaftSim
+import TestSupport
 
 @testable import Narrators
 
@@ -45,7 +45,7 @@ extension GroundTruth {
                 && raft(id).grants.contains(vote.voter) == vote.isCounted
         case .applied(let index, let nodes):
             return nodes.allSatisfy { isUp($0) && node($0).peer.machine.position.index >= index }
-        case .contest(let rivals):
+        case .contest(let rivals), .lostContest(let rivals):
             let first: NodeID = rivals[0].node
             return rivals.allSatisfy(confirms)
                 && NodeSet(rivals.map(\.node))
@@ -54,10 +54,9 @@ extension GroundTruth {
                     }
         case .requests(let requests):
             let proposals: Int = events.count {
-                guard case .order(.proposed) = $0.kind else { return false }
-                return $0.node == requests[0].node && $0.time == world.now
+                $0.kind.isProposal && $0.node == requests[0].node && $0.time == world.now
             }
-            return requests.count == proposals
+            return requests.count == max(1, proposals)
         case .commit(let leader, let range, let holders):
             return range.allSatisfy { index in
                 committed[index].map { record in
@@ -81,15 +80,18 @@ extension GroundTruth {
         case .stage(let stage): return confirms(stage)
         case .interruption(let fault, let snapshot):
             return confirms(fault) && confirms(snapshot) && snapshot.isInterrupted
-        case .configuration(let news, let voters, let outsider):
+        case .configuration(let news, let voters, let learners, let outsider):
             return confirms(news) && configuration?.voters == voters
+                && configuration?.learners == learners
                 && outsider.map { leads($0) && !voters.contains($0) } ?? true
         case .stalledTransfer(let from, let to):
             return raft(from).transferee == to && !reaches(from, to)
         case .transfer(let from, let to, let isCaughtUp):
             return leads(from) && raft(from).transferee == to
                 && (raft(from).progress(of: to)?.match == log(from).lastIndex) == isCaughtUp
-        case .readWaits(let id, let nodes, let quorum): return readWaits(at: id, nodes, quorum)
+        case .readWaits(let id, let key, let nodes, let quorum):
+            return readWaits(at: id, nodes, quorum)
+                && world.reads.contains { $0.context == key && $0.index == nil }
         case .readResult(let id, let key, let value):
             return isUp(id) && node(id).peer.machine.data[key] == value
         case .readWaitsForApply(let id, let index):
@@ -110,10 +112,6 @@ extension GroundTruth {
         case .frozenLeader(let id): return leads(id) && node(id).isFrozen
         case .nonvotingLeader(let id): return leads(id) && !raft(id).quorum.voters.contains(id)
         case .joint(let wait): return confirms(wait)
-        case .election(let campaigns, let winners):
-            return !hasLeader && campaigns.allSatisfy(confirms)
-                && winners?.subtracting(NodeSet(campaigns.map(\.node))).isEmpty == true
-                && (campaigns[0].isPreVote || Set(campaigns.map(\.term)).count == 1)
         case .nobodyElectable: return nobodyIsElectable
         case .leaderless: return !hasLeader
         case .nextTimeout(let first): return !hasLeader && NodeSet(first) == firstTimers

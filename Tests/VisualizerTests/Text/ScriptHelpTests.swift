@@ -1,6 +1,6 @@
 import Localization
-import RaftSim
 import Narrators
+import RaftSim
 import Testing
 
 @testable import Visualizer
@@ -50,7 +50,9 @@ struct ScriptHelpTests {
         ScriptHelpTests.check("ruleSource", Rule.allCases.map(\.name))
         ScriptHelpTests.check(
             "headline.news", HeadlineTopic.allCases.filter { $0 != .stage }.map { "\($0)" })
-        let withMore = HeadlineTopic.allCases.filter { $0 != .stage && $0 != .readWaits }
+        let withMore = HeadlineTopic.allCases.filter {
+            ![.stage, .readWaits, .asksFirst, .campaigns].contains($0)
+        }
         ScriptHelpTests.check("headline.more", withMore.map { "\($0)" })
         ScriptHelpTests.check("bug", Bug.allCases.map { String(describing: $0) })
         ScriptHelpTests.check("invariant", Invariant.allCases.map { "\($0)" })

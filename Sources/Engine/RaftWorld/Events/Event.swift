@@ -26,6 +26,8 @@ public struct Event: Hashable, Sendable {
     /// Whether its message is the reply to an InstallSnapshot of observed code, or a lost reply to
     /// a chunk. `MessageKind` has no case for those.
     package internal(set) var isAboutSnapshotReply = false
+    /// Whether it writes a hard state whose term and vote were on the disk already.
+    package internal(set) var keepsTermAndVote = false
     /// prevLogIndex and prevLogTerm, if it sends an AppendEntries that is a stage of a repair.
     package internal(set) var probed = Position.zero
     /// The number of the user's request of which it is a stage; 0 if there is none.

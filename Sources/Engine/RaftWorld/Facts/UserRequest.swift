@@ -27,6 +27,8 @@ package struct UserRequest: Hashable, Sendable {
     package private(set) var client: ClientID?
     package fileprivate(set) var outcome = Outcome.waiting(count: 1)
     package private(set) var endedAt: VirtualTime?
+    /// How many commands were proposed together, if this is the last of them.
+    package private(set) var burstSize = 1
 
     init(node: NodeID, command: Command) {
         self.node = node
@@ -44,6 +46,20 @@ package struct UserRequest: Hashable, Sendable {
         case .forwarded(let leader): outcome = .forwarded(to: leader)
         case let refusal?: outcome = .refusal(refusal)
         }
+    }
+
+    package init(_ record: RequestRecord, in world: Simulation) {
+        self.init(record)
+        guard record.client == nil else { return }
+        let burst: [RequestRecord] = world.requests.records.filter {
+            $0.client == nil && $0.node == record.node && $0.sentAt == record.sentAt
+        }
+        if burst.last?.number == record.number { burstSize = burst.count }
+    }
+
+    package init(_ read: ReadRecord) {
+        let command = KeyValueCommand([.get(key: read.context)])
+        self.init(node: read.node, command: .payload(command.payload))
     }
 
     package init(_ request: AttachedStore.Request) {

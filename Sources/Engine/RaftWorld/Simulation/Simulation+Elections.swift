@@ -4,6 +4,8 @@ import RaftStore
 /// A term that has candidates but no winner yet.
 struct OpenElection: Sendable {
     let term: Term
+    /// Whether it is certain that the term had no candidates before these.
+    let isComplete: Bool
     /// The votes that reached each candidate.
     var votes: [(candidate: NodeID, from: NodeSet)] = []
     /// Whether the split vote was reported.
@@ -32,7 +34,8 @@ extension Simulation {
             let grants = nodes[server].peer.raft.grants
             guard let election = openElections.firstIndex(where: { $0.term == term }) else {
                 guard term != lostTerm, checker.leaders.leader(of: term) == nil else { return }
-                return openElections.append(OpenElection(term: term, votes: [(id, grants)]))
+                return openElections.append(
+                    OpenElection(term: term, isComplete: term > closedTerm, votes: [(id, grants)]))
             }
             if let known = openElections[election].votes.firstIndex(where: { $0.candidate == id }) {
                 openElections[election].votes[known].from = grants
@@ -62,6 +65,7 @@ extension Simulation {
                     )
                 })
             tally.isFinal = isSafetyGuaranteed
+            tally.isComplete = election.isComplete
             let voters: NodeSet = election.votes.reduce([]) {
                 $0.union($1.from).union(votersOf($1.candidate, in: election.term))
             }
@@ -73,7 +77,9 @@ extension Simulation {
         for offset in openElections.indices.reversed() {
             let term = openElections[offset].term
             let isAsking = nodes.indices.contains { isCandidate($0, in: term) }
-            if !isAsking { openElections.remove(at: offset) }
+            guard !isAsking else { continue }
+            openElections.remove(at: offset)
+            closedTerm = max(closedTerm, term)
         }
     }
 
@@ -252,6 +258,8 @@ public struct VoteTally: Hashable, Sendable {
     private let candidateCount: Int32
     /// Whether the tally proves that nobody can win the term. A faulty node may vote again.
     package internal(set) var isFinal = true
+    /// If not, a candidate may be missing that had left the term before these entered it.
+    package internal(set) var isComplete = true
     /// Whether the candidates' votes would have been a majority for one of them. If not, the term
     /// is lost for another reason, such as refusals or lost messages.
     package internal(set) var isSplit = true

@@ -119,6 +119,8 @@ public struct Simulation: Sendable {
     /// Terms without a winner so far, and the last one that was reported as a split vote.
     var openElections: [OpenElection] = []
     var lostTerm: Term = 0
+    /// The highest term that all of its candidates have left without a winner.
+    var closedTerm: Term = 0
     /// The messages sent during the current step or input.
     var outbox: [Message] = []
     /// A cache of the results of applying entries, shared by all nodes.

@@ -94,7 +94,7 @@ extension Simulation {
         if let store = attachedStore {
             return store.requests.last { $0.number == event.request }.map { UserRequest($0) }
         }
-        return requests.record(event.request).map { UserRequest($0) }
+        return requests.record(event.request).map { UserRequest($0, in: self) }
     }
 
     mutating func noteRequest(_ kind: Event.Kind, at node: NodeID, number event: Int) -> StoryMark {
@@ -226,8 +226,7 @@ extension Simulation {
         guard keepsRecords, let read = reads.last else { return }
         stages.requests.latest.removeAll { $0.node == read.node }
         stages.requests.readTerm = nodes[read.node.arrayIndex].peer.raft.term
-        stages.requests.read = UserRequest(
-            node: read.node, command: .payload(KeyValueCommand([.get(key: read.context)]).payload))
+        stages.requests.read = UserRequest(read)
     }
 
     private mutating func noteReadProgress(_ kind: Event.Kind, at node: NodeID) {

@@ -11,6 +11,8 @@ struct StageRecords: Sendable {
     var repeats = RepeatRecord()
     /// When each node last crashed.
     var crashTimes: [NodeID: VirtualTime] = [:]
+    /// The term and the vote that each node has last written, or restarted with.
+    var savedVotes: [NodeID: (term: Term, vote: NodeID)] = [:]
     /// Each simulated node after its last move.
     var outlines: [NodeOutline?] = []
 }
@@ -20,6 +22,7 @@ struct StoryMark {
     var milestone: Milestone?
     var isRepeat = false
     var isMinor = false
+    var keepsTermAndVote = false
     var request = 0
 
     static var unmarked: StoryMark { StoryMark() }
@@ -76,12 +79,26 @@ extension Simulation {
         let compaction = transfer == nil ? noteCompaction(kind, at: node) : nil
         var mark: StoryMark = noteRequest(kind, at: node, number: number)
         mark.milestone = transfer ?? compaction ?? mark.milestone
+        mark.keepsTermAndVote = noteSavedVote(kind, at: node)
         if mark.milestone == nil {
             mark.isMinor =
                 election.isMinor || isEarlyCommitOfBurst(kind, at: node)
                 || repeatsCompaction(kind, at: node)
         }
         return mark
+    }
+
+    /// - Returns: whether the event writes the same term and vote again.
+    private mutating func noteSavedVote(_ kind: Event.Kind, at node: NodeID) -> Bool {
+        switch kind {
+        case .loop(.persisted(_, _, let term, let vote)) where term > 0:
+            let old = stages.savedVotes.updateValue((term, vote), forKey: node)
+            return old?.term == term && old?.vote == vote
+        case .order(.restarted(let term, let vote)): stages.savedVotes[node] = (term, vote)
+        case .cluster(.wiped), .cluster(.destroyed): stages.savedVotes[node] = nil
+        default: break
+        }
+        return false
     }
 
     @inline(never)
@@ -95,6 +112,7 @@ extension Event {
         milestone = mark.milestone
         isRepeat = mark.isRepeat
         isMinor = mark.isMinor
+        keepsTermAndVote = mark.keepsTermAndVote
         request = mark.request
     }
 }

@@ -44,9 +44,14 @@ package struct EventNarrator: Localizing {
 
     private func plainSentence(_ event: Event) -> String {
         if let mishap = mishap(event) { return mishap }
-        if event.milestone == .commitSaved { return say("event.commitSaved", ["node": event.node]) }
         if event.milestone == .installed, case .loop(.persisted) = event.kind {
             return say("event.logReplaced", ["node": event.node])
+        }
+        if event.keepsTermAndVote, case .loop(.persisted(let entries, let last, _, _)) = event.kind
+        {
+            return entries > 0
+                ? persisted(event.node, entries, last, 0, .none)
+                : say("event.commitSaved", ["node": event.node])
         }
         if case .observed(.logCompacted(let index)) = event.kind,
             [.installed, .loaded].contains(event.milestone)
@@ -159,6 +164,7 @@ package struct EventNarrator: Localizing {
         guard tally.isFinal else {
             return say(tally.isSplit ? "event.termSplit" : "event.termStalled", ["term": term])
         }
+        guard tally.isComplete else { return say("playback.termLost", ["term": term]) }
         return tally.count > 1 && Set(votes).count == 1
             ? say("event.termLostAlike", count: votes[0], ["term": term])
             : say("event.termLost", count: votes.first ?? 0, ["term": term])

@@ -13,7 +13,7 @@ package struct ObservedNarrator: Localizing {
         case .became(let role, let term): return roleChange(role, in: term, at: node)
         case .termRose(let term): return say("seen.termRose", ["node": node, "term": term])
         case .voted(let candidate, let term?):
-            return say("seen.voted", ["node": node, "candidate": candidate, "term": term])
+            return Deed.vote(for: candidate, term).sentence(by: [node], l10n)
         case .voted(let candidate, nil):
             return say("seen.votedSomeTerm", ["node": node, "candidate": candidate])
         case .committed(let index): return say("seen.committed", ["node": node, "index": index])
@@ -55,12 +55,8 @@ package struct ObservedNarrator: Localizing {
         guard let term else {
             return say("seen.becameSomeTerm", ["node": node, "role": l10n.name(role)])
         }
-        return switch role {
-        case .follower: say("seen.follows", ["node": node, "term": term])
-        case .preCandidate: say("seen.asksFirst", ["node": node, "term": term])
-        case .candidate: say("seen.stands", ["node": node, "term": term])
-        case .leader: say("seen.leads", ["node": node, "term": term])
-        }
+        return Deed(taking: role, in: term)?.sentence(by: [node], l10n)
+            ?? say("seen.follows", ["node": node, "term": term])
     }
 
     /// Says that an attached node has paused goroutines, or that its state is stale.

@@ -11,14 +11,9 @@ struct AttachedHeadline: Localizing {
         let format = HeadlineFormatter(l10n)
         // Earlier news may no longer be true.
         let step = events.reversed().prefix { $0.step == events.last?.step }.reversed()
-        if let subject, let claim = claim(onlyAt: subject, events) {
-            return format.headline(claim, in: world)
-        }
-        let news = (subject.map { [$0] } ?? Array(step)).compactMap { event in
-            event.news.topic.map { HeadlineEvent(topic: $0, event: event) }
-        }
-        let ranked = news.sorted { $0.topic.rawValue < $1.topic.rawValue }
-        if let claim = ranked.lazy.compactMap(claim).first {
+        if let news = subject ?? MoveNews(in: Array(step)).subject(),
+            let claim = claim(about: news, events)
+        {
             var headline = format.headline(claim, in: world)
             // Nothing is known about the nodes' disks.
             if case .commit(_, let entries, let holders) = claim {
@@ -39,12 +34,11 @@ struct AttachedHeadline: Localizing {
             text: EventNarrator(l10n).sentence(change), more: state.text)
     }
 
-    /// The claim about a vote that no topic tells.
-    private func claim(onlyAt subject: Event, _ events: Window<Event>) -> HeadlineClaim? {
+    private func claim(about subject: Event, _ events: Window<Event>) -> HeadlineClaim? {
         if let answer = StepDownAnswer(subject, in: events) { return .stepDown(answer) }
+        if let news = HeadlineEvent(about: subject, in: world, events) { return claim(news) }
         let isVote: Bool = subject.milestone == .voteGranted || subject.milestone == .voteLost
-        guard isVote, HeadlineEvent(about: subject, in: world, events) == nil else { return nil }
-        return .happened(subject)
+        return isVote ? .happened(subject) : nil
     }
 
     /// If the rules allow the next step, says that only the code has yet to take it.
@@ -79,7 +73,7 @@ struct AttachedHeadline: Localizing {
         case .isolated, .linkCut, .stepsDown, .followsAnother, .givesUp, .logBehind, .votedAlready,
             .oldTerm, .deletes, .rejects, .rejectsTerm:
             return .event(news)
-        case .campaigns, .asksFirst: return VoteClaim(news, in: world).map { .vote($0) }
+        case .campaigns: return VoteClaim(news, in: world).map { .vote($0) }
         case .stage: return StageClaim(news.event, in: world).map { .stage($0) }
         default: return nil
         }

@@ -162,7 +162,7 @@ package struct UncommittedEntries: Sendable {
         guard first == log.lastIndex else { return }
         isCompactionCommand = world.latestCompaction?.entry == entry.position
         if let record = world.latestUserRequest, record.position == entry.position {
-            newRequest = stage(of: record).map { (UserRequest(record), $0) }
+            newRequest = stage(of: record).map { (UserRequest(record, in: world), $0) }
         }
     }
 

@@ -31,17 +31,17 @@ extension HeadlineClaim {
         guard let term = campaigns.map({ $0.term }).max(), term > world.leaders.first?.term ?? 0
         else { return nil }
         let rivals: [CampaignProgress] = campaigns.filter { $0.term == term }
-        return race(
-            of: rivals.first { !$0.isPreVote } ?? rivals[0], isNew: hasJustStarted, in: world)
+        let campaign: CampaignProgress = rivals.first { !$0.isPreVote } ?? rivals[0]
+        return race(of: campaign, hasJustStarted ? .now : .earlier, in: world)
     }
 
     /// A campaign, together with its rivals if it has any.
-    static func race(of campaign: CampaignProgress, isNew: Bool, in world: Simulation) -> Self {
+    static func race(of campaign: CampaignProgress, _ start: Start, in world: Simulation) -> Self {
         let role: Role = campaign.isPreVote ? .preCandidate : .candidate
         let rivals = CampaignProgress.all(role, in: world).filter { $0.term == campaign.term }
-        guard rivals.count > 1 else { return .campaign(campaign, isNew: isNew) }
+        guard rivals.count > 1 else { return .campaign(campaign, start) }
         let isLost: Bool = !campaign.isPreVote && world.nobodyCanWin(campaign.term)
-        return isLost ? .election(rivals, canWin: []) : .contest(rivals)
+        return isLost ? .lostContest(rivals) : .contest(rivals)
     }
 
     static func transfer(at leader: Raft, in world: Simulation) -> Self? {
@@ -56,7 +56,7 @@ extension HeadlineClaim {
 
     static func waitingRead(at leader: Raft) -> Self? {
         leader.reads.waiting.first.map {
-            .readWaits(leader.id, acknowledged: $0.followers, leader.quorum)
+            .readWaits(leader.id, key: $0.answer.context, acknowledged: $0.followers, leader.quorum)
         }
     }
 }

@@ -23,12 +23,13 @@ package enum HeadlineClaim: Sendable {
     case reconnection(HeadlineEvent, FollowerLag?)
     case held(from: NodeID, to: NodeID)
     case victory(HeadlineEvent, voters: NodeSet)
-    /// - Parameter isNew: whether its start is the news.
-    case campaign(CampaignProgress, isNew: Bool)
+    case campaign(CampaignProgress, Start)
     case vote(VoteClaim)
     case stepDown(StepDownAnswer)
     /// Several candidates or several pre-candidates for one term.
     case contest([CampaignProgress])
+    /// None of the candidates of one term can win it.
+    case lostContest([CampaignProgress])
     /// The leader is the first to commit these entries.
     case commit(NodeID, ClosedRange<LogIndex>, holders: NodeSet)
     /// The leader, and every member that it reaches, have applied the entry that it committed.
@@ -41,11 +42,11 @@ package enum HeadlineClaim: Sendable {
     case stage(StageClaim)
     /// The fault that the first claim reports has interrupted a snapshot.
     indirect case interruption(HeadlineClaim, SnapshotProgress)
-    case configuration(HeadlineEvent, voters: NodeSet, nonvotingLeader: NodeID?)
+    case configuration(HeadlineEvent, voters: NodeSet, learners: NodeSet, nonvotingLeader: NodeID?)
     case transfer(from: NodeID, to: NodeID, isCaughtUp: Bool)
     /// The target is not running, or a link to or from it is cut.
     case stalledTransfer(from: NodeID, to: NodeID)
-    case readWaits(NodeID, acknowledged: NodeSet, Quorum)
+    case readWaits(NodeID, key: [UInt8], acknowledged: NodeSet, Quorum)
     case readResult(NodeID, key: [UInt8], value: [UInt8]?)
     case readWaitsForApply(NodeID, LogIndex)
 
@@ -59,13 +60,14 @@ package enum HeadlineClaim: Sendable {
     case frozenLeader(NodeID)
     case nonvotingLeader(NodeID)
     case joint(JointWait)
-    /// The candidates of the highest term, or else the pre-candidates. `canWin` is nil if unknown.
-    case election([CampaignProgress], canWin: NodeSet?)
     case nobodyElectable
     /// There is no leader, and these election timers expire first. Empty if none is running.
     case nextTimeout([NodeID])
     /// There is no leader, and it is unknown whose election timer expires first.
     case leaderless
+
+    /// When a campaign has started. A pre-candidate that starts again asks about the same term.
+    package enum Start: Sendable { case now, again, earlier }
 
     /// What can be done about a node that lacks entries which it had acknowledged.
     package enum Remedy: Sendable { case notMember, replace, noMajority, unknown }
@@ -142,7 +144,8 @@ package enum HeadlineClaim: Sendable {
         -> [UserRequest]?
     {
         let requests: [UserRequest] = world.requests(sentWith: event)
-        let isAppended: Bool = requests.count == 1 && world.latestUserRequest?.position != nil
+        let isAppended: Bool =
+            requests.count == 1 && event.kind.isProposal && world.latestUserRequest?.position != nil
         return requests.isEmpty || isAppended ? nil : requests
     }
 
@@ -230,11 +233,11 @@ package enum HeadlineClaim: Sendable {
         case .asksFirst, .campaigns:
             guard let own = CampaignProgress(of: node.id, in: world) else { return nil }
             guard case .fact(.election(.roleChanged(let change))) = news.event.kind else {
-                return race(of: own, isNew: false, in: world)
+                return race(of: own, .earlier, in: world)
             }
             // Another try leaves the list of pre-candidates as it was, so the node is named.
             let isRetry: Bool = change.from == .preCandidate && change.to == .preCandidate
-            return isRetry ? .campaign(own, isNew: true) : race(of: own, isNew: true, in: world)
+            return isRetry ? .campaign(own, .again) : race(of: own, .now, in: world)
         case .pending: return .backlog(UncommittedEntries(of: raft, in: world))
         case .handsOver: return transfer(at: raft, in: world)
         case .readWaits: return waitingRead(at: raft)
@@ -273,9 +276,10 @@ package enum HeadlineClaim: Sendable {
             let match = world.indexes(of: node.id, at: leader)?.match
             return .deletion(
                 news, lost: lost, hasCaughtUp: match == world.state(of: leader).lastIndex)
-        case .fact(.membership(.configurationAdopted(let voters, let old, _, _, _))):
+        case .fact(.membership(.configurationAdopted(let voters, let old, let learners, _, _))):
             let outsider = world.currentLeader.flatMap { voters.union(old).contains($0) ? nil : $0 }
-            return .configuration(news, voters: voters, nonvotingLeader: outsider)
+            return .configuration(
+                news, voters: voters, learners: learners, nonvotingLeader: outsider)
         case .cluster(.readAnswered(let number, let index)):
             let (key, machine) = (world.reads[number - 1].context, node.peer(access).machine)
             return machine.position.index < index
@@ -329,17 +333,7 @@ package enum HeadlineClaim: Sendable {
     }
 
     static func withoutLeader(in world: Simulation) -> Self {
-        let candidates = CampaignProgress.all(.candidate, in: world)
-        let preCandidates = CampaignProgress.all(.preCandidate, in: world)
-        let winners = world.contenders
-        // A pre-candidate may still win even if no candidate can win the current term.
-        if !preCandidates.isEmpty, winners?.isEmpty ?? candidates.isEmpty {
-            return .election(preCandidates, canWin: [])
-        }
-        if let term = candidates.map(\.term).max() {
-            let rivals = candidates.filter { $0.term == term }
-            return .election(rivals, canWin: winners?.intersection(NodeSet(rivals.map(\.node))))
-        }
+        if let claim = election(in: world, hasJustStarted: false) { return claim }
         if world.hasRunningMajority, world.isNobodyElectable { return .nobodyElectable }
         if world.isNextTimeoutUncertain { return .leaderless }
         return .nextTimeout(world.nextTimeout?.nodes ?? [])

@@ -102,13 +102,7 @@ package struct HeadlineFormatter: Localizing {
         case .held(let from, let to): return headline(.held, [("from", from), ("to", to)])
         case .victory(let news, let voters):
             return headline(news, count: voters.count, [("grants", l10n.names(voters))])
-        case .campaign(let campaign, let isNew):
-            var headline: Headline = headline(campaign)
-            guard !isNew else { return headline }
-            headline.text = say(
-                campaign.isPreVote ? "headline.isPreCandidate" : "headline.isCandidate",
-                ["node": campaign.node, "term": campaign.term])
-            return headline
+        case .campaign(let campaign, let start): return headline(campaign, start)
         case .vote(let vote): return headline(vote)
         case .contest(let rivals): return headline(among: rivals)
         case .commit(let leader, let range, let holders):
@@ -129,9 +123,9 @@ package struct HeadlineFormatter: Localizing {
         case .interruption(let fault, let snapshot):
             return Headline(
                 text: headline(fault).text, more: SnapshotFormatter(snapshot, l10n).status)
-        case .configuration(let news, let voters, let leader):
+        case .configuration(let news, let voters, let learners, let leader):
             let outsider = leader.map { say("headline.leaderIsOut", ["leader": $0]) }
-            return headline(news, [("majority", outsider ?? majority(of: voters))])
+            return headline(news, [("majority", outsider ?? majority(of: voters, learners))])
         case .transfer(let leader, let next, let isCaughtUp):
             var headline = headline(.handsOver, [("node", leader), ("next", next)])
             if isCaughtUp { headline.more = say("headline.isCaughtUp", ["next": next]) }
@@ -156,18 +150,18 @@ package struct HeadlineFormatter: Localizing {
                 text: text(of: write.request, write.stage, at: write.entry.index, on: write.node),
                 more: write.backlog.map { headline($0, namesLeader: $0.leader != write.node).more }
                     ?? "")
-        case .readWaits(let leader, let nodes, let quorum):
+        case .readWaits(let leader, let key, let nodes, let quorum):
             let tally = QuorumFormatter(l10n).tally(.acknowledgments, from: nodes, of: quorum)
             let silent = l10n.names(quorum.voters.subtracting(nodes), most: 4)
             return Headline(
-                text: say("headline.news.readWaits", ["node": leader]),
+                text: say("headline.news.readWaits", ["node": leader, "key": l10n.text(key)]),
                 more: say("headline.readTally", ["tally": tally, "silent": silent]))
         case .readResult(let node, let key, let value):
             let (key, value) = (l10n.text(key), value.map(CommandFormatter(l10n).shortValue))
             let result =
                 value.map { say("headline.value", ["key": key, "value": $0]) }
                 ?? say("headline.noValue", ["key": key])
-            return headline(.readAnswered, [("node", node), ("value", result)])
+            return headline(.readAnswered, [("node", node), ("key", key), ("value", result)])
         case .readWaitsForApply(let node, let index):
             return headline(.readConfirmed, [("reader", node), ("index", index)])
         case .stalledTransfer(let leader, let next):
@@ -201,8 +195,8 @@ package struct HeadlineFormatter: Localizing {
                 text: say("headline.leadsWithoutVote", ["leader": leader]),
                 more: say("headline.leadsWithoutVoteMore"))
         case .joint(let wait): return Headline(text: say("headline.staysJoint"), more: reason(wait))
-        case .election(let campaigns, let winners):
-            return Headline(text: candidates(campaigns, canWin: winners))
+        case .lostContest(let rivals):
+            return Headline(text: say("why.noneCanWin", ["names": l10n.names(rivals.map(\.node))]))
         case .nextTimeout(let nodes) where nodes.count == 1:
             return Headline(
                 text: say("why.nobodyLeadsTimerIs", ["next": nodes[0]]),
@@ -293,7 +287,20 @@ package struct HeadlineFormatter: Localizing {
 
     // MARK: Elections
 
-    private func headline(_ campaign: CampaignProgress) -> Headline {
+    private func headline(_ campaign: CampaignProgress, _ start: HeadlineClaim.Start) -> Headline {
+        let (node, term) = (campaign.node, campaign.term)
+        let text: String =
+            switch (start, campaign.isPreVote) {
+            case (.now, true): Deed.preVote(term).sentence(by: [node], l10n)
+            case (.now, false): Deed.campaign(term).sentence(by: [node], l10n)
+            case (.again, _): say("headline.asksAgain", ["node": node, "term": term])
+            case (.earlier, true): say("headline.isPreCandidate", ["node": node, "term": term])
+            case (.earlier, false): say("headline.isCandidate", ["node": node, "term": term])
+            }
+        return Headline(text: text, more: votes(of: campaign))
+    }
+
+    private func votes(of campaign: CampaignProgress) -> String {
         let rest =
             switch campaign.rest {
             case .ownVote: say(campaign.isPreVote ? "headline.ownPreVote" : "headline.ownVote")
@@ -309,13 +316,9 @@ package struct HeadlineFormatter: Localizing {
         let tally: String = QuorumFormatter(l10n).tally(
             campaign.isPreVote ? .preVotes : .votes, from: campaign.grants, of: campaign.quorum)
         // A joint tally fills the line by itself.
-        let votes: String =
-            campaign.quorum.outgoing == nil
+        return campaign.quorum.outgoing == nil
             ? say("headline.voteTally", ["tally": tally, "rest": rest])
             : say("headline.jointVoteTally", ["tally": tally])
-        return headline(
-            campaign.isPreVote ? .asksFirst : .campaigns,
-            [("node", campaign.node), ("term", campaign.term), ("votes", votes)])
     }
 
     private func headline(_ vote: VoteClaim) -> Headline {
@@ -323,16 +326,12 @@ package struct HeadlineFormatter: Localizing {
         let (voter, node, term) = (vote.voter, campaign.node, campaign.term)
         guard vote.isCounted else {
             return Headline(
-                text: say(
-                    campaign.isPreVote ? "headline.grantsPreVote" : "headline.grantsVote",
-                    ["voter": voter, "node": node, "term": term]),
+                text: Deed.vote(for: node, term).sentence(by: [voter], l10n),
                 more: say("headline.notCountedYet", ["node": node]))
         }
         return Headline(
-            text: say(
-                campaign.isPreVote ? "headline.countsPreVote" : "headline.countsVote",
-                ["voter": voter, "node": node, "term": term]),
-            more: headline(campaign).more)
+            text: say("headline.countsVote", ["voter": voter, "node": node, "term": term]),
+            more: votes(of: campaign))
     }
 
     private func headline(among rivals: [CampaignProgress]) -> Headline {
@@ -439,7 +438,7 @@ package struct HeadlineFormatter: Localizing {
         of request: UserRequest, _ stage: UncommittedEntries.Stage, at index: LogIndex,
         on node: NodeID
     ) -> String {
-        let command: String = UserRequestFormatter(request, l10n).command
+        let command: String = UserRequestFormatter(request, l10n).subject
         return switch stage {
         case .appended:
             say(
@@ -516,38 +515,23 @@ package struct HeadlineFormatter: Localizing {
             ["quorum": QuorumFormatter(l10n).needed(quorum), "count": quorum.voters.count])
     }
 
-    /// Says what makes a majority among the new voters.
-    private func majority(of voters: NodeSet) -> String {
+    /// Says what makes a majority among the new voters, and who doesn't count.
+    private func majority(of voters: NodeSet, _ learners: NodeSet) -> String {
         let quorum = Quorum(of: Configuration(voters: voters))
-        return voters.count == 1
+        let rule: String =
+            voters.count == 1
             ? say("headline.decidesAlone", ["voter": l10n.names(voters)])
             : say("headline.majority", ["majority": majority(of: quorum)])
+        guard !learners.isEmpty else { return rule }
+        return say(
+            "headline.withLearners", count: learners.count,
+            ["rule": rule, "learners": l10n.names(learners, most: 3)])
     }
 
     /// The state of a cluster in which nothing has happened yet.
     package func commentary(_ world: Simulation) -> String {
         guard let access = world.access else { return ObservedNarrator(l10n).leadership(world) }
         return headline(HeadlineClaim.state(of: world, access)).text
-    }
-
-    /// Describes the candidates of one term, or the pre-candidates.
-    func candidates(_ campaigns: [CampaignProgress], canWin winners: NodeSet?) -> String {
-        let (first, names) = (campaigns[0], l10n.series(campaigns.map { l10n.name($0.node) }))
-        if first.isPreVote {
-            // The vote is not split yet, because a node may grant a pre-vote to all of them.
-            return campaigns.count > 1
-                ? say("why.severalAskFirst", ["names": names])
-                : say("why.asksWhetherItCould", ["id": first.node, "term": first.term])
-        }
-        guard campaigns.count > 1 else {
-            return say(
-                "why.asksForVotesNow", count: first.grants.count,
-                ["id": first.node, "quorum": QuorumFormatter(l10n).needed(first.quorum)])
-        }
-        guard let winners else { return say("why.areCandidates", ["names": names]) }
-        return winners.isEmpty
-            ? say("why.noneCanWin", ["names": names])
-            : say("why.askForVotesAt", ["names": names, "winners": l10n.names(winners, most: 9)])
     }
 
     /// Describes a leader that was removed or became a learner, and what to do about it.

@@ -1,6 +1,6 @@
 /// What the headline can be about. Among the events of one move, the topic listed first here
 /// wins. A topic's texts are in the catalog under its name, except for `stage`'s and the second
-/// line of `readWaits`.
+/// lines of campaigns and of `readWaits`.
 package enum HeadlineTopic: Int, CaseIterable {
     case cannotStart, lacksCommitted, wiped, crashed, crashedWriting, restarted, frozen, thawed
     case partitioned, isolated, linkCut, rejoined, healed, linkMended

@@ -55,7 +55,7 @@ extension HeadlineClaim {
         switch self {
         case .campaign(let campaign, _): campaign.routineSubject
         case .vote(let vote): vote.isCounted ? vote.campaign.routineSubject : [vote.campaign.node]
-        case .contest(let rivals), .election(let rivals, _): NodeSet(rivals.map { $0.node })
+        case .contest(let rivals), .lostContest(let rivals): NodeSet(rivals.map { $0.node })
         case .backlog(let backlog): backlog.isRoutine ? [backlog.leader] : nil
         case .write(let write): write.backlog.flatMap { $0.isRoutine ? [$0.leader] : nil }
         case .happened(let event): event.node == .none ? [] : [event.node]

@@ -8,8 +8,6 @@ package struct CommentaryFormatter: Localizing {
 
     /// As many characters as can be read in `Stretch.readingTime`.
     private static let columns = 40
-    /// More nodes than this are counted rather than named.
-    private static let mostNames = 4
 
     package init(_ l10n: Localizer) {
         var plain: Localizer = l10n
@@ -44,15 +42,11 @@ package struct CommentaryFormatter: Localizing {
     /// Nil if History's sentence will do.
     private func ownSentence(_ main: MainEvent, in world: Simulation) -> String? {
         let node: NodeID = main.event.node
-        let nodes: String = l10n.names(main.nodes, most: Self.mostNames)
+        // A leader's row says why it steps down.
+        if let deed = main.event.kind.deed, deed != .stepDown {
+            return deed.sentence(by: main.nodes, l10n)
+        }
         switch main.event.kind {
-        case .fact(.election(.roleChanged(let change))) where main.nodes.count > 1:
-            return change.to == .candidate
-                ? say("playback.campaign", ["nodes": nodes, "term": change.term])
-                : say("playback.preVote", ["nodes": nodes])
-        case .fact(.leader(.commitAdvanced(let from, let to, _, _))):
-            return say(
-                "playback.commits", count: to.index - from, ["node": node, "index": to.index])
         case .fact(.follower(.appendRejected(_, _, _, let leader))):
             return say(
                 "playback.rejects",
@@ -68,7 +62,10 @@ package struct CommentaryFormatter: Localizing {
             return world.entry(of: main.event).map {
                 say(
                     "playback.applied", count: main.nodes.count,
-                    ["nodes": nodes, "index": $0.position.index])
+                    [
+                        "nodes": l10n.names(main.nodes, most: Deed.mostNames),
+                        "index": $0.position.index,
+                    ])
             }
         case .client(.answered(_, .forwarded(let leader))):
             return say("playback.forwards", ["node": node, "leader": leader])
@@ -76,11 +73,11 @@ package struct CommentaryFormatter: Localizing {
             guard let request = world.userRequest(of: main.event), !request.hasValue else {
                 return nil
             }
-            let command: String = UserRequestFormatter(request, l10n).command
+            let command: String = UserRequestFormatter(request, l10n).subject
             return say("playback.confirmsWrite", ["node": node, "command": command])
-        case .order(.proposed):
-            let requests: [UserRequest] = world.requests(sentWith: main.event)
-            return requests.count == 1 ? UserRequestFormatter.sending(requests, l10n) : nil
+        case .order(.proposed), .cluster(.readAsked), .client(.clientSent), .fact(.read(.queued)):
+            let requests: [UserRequest] = world.requests(sentWith: main.surroundings[0])
+            return requests.isEmpty ? nil : UserRequestFormatter.sending(requests, l10n)
         default: return nil
         }
     }

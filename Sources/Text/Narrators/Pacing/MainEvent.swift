@@ -46,10 +46,8 @@ package struct MainEvent: Sendable {
     mutating func absorb(_ later: MainEvent) -> Bool {
         guard later.event.time == event.time, later.kind == kind else { return false }
         switch (event.kind, later.event.kind) {
-        case (.fact(.election(.roleChanged(let one))), .fact(.election(.roleChanged(let other)))):
-            guard kind == .campaign || kind == .preVote, one.term == other.term else {
-                return false
-            }
+        case (let one, let other) where one.deed?.canBeShared == true:
+            guard one.deed == other.deed else { return false }
         case (.network(.linkChanged(_, _, let isCut)), .network(.linkChanged(_, _, let isCutToo))):
             guard isCut == isCutToo else { return false }
         case (.network(.linkFaultsChanged), .network(.linkFaultsChanged)): break

@@ -116,7 +116,7 @@ package struct Pacer: Sendable {
     private mutating func read(_ move: [Event], in history: History) -> Bool {
         let rules: RuleSet = finder.rules
         guard move.contains(where: { $0.endsGap(under: rules) }) else { return false }
-        let isNew: Bool = finder.read(move) == .new
+        let isNew: Bool = !history.isVoteTooLate(in: move) && finder.read(move) == .new
         if isNew || move.contains(where: { $0.isActivity(under: rules) }) {
             lastActivity = move[0].time
         }

@@ -96,7 +96,8 @@ package enum StageClaim: Sendable {
                 return request.map { .ending(UserRequest($0), appliedBy: []) }
             }
             return world.requests.record(number).map {
-                .ending(UserRequest($0), appliedBy: $0.position.map(world.appliers) ?? [])
+                .ending(
+                    UserRequest($0, in: world), appliedBy: $0.position.map(world.appliers) ?? [])
             }
         }
         guard let request = world.userRequest(of: event) else { return nil }

@@ -16,14 +16,14 @@ package struct StageFormatter: Localizing {
             }
             return headline
         case .appliedByFollowers(let request, _, let nodes):
-            let command: String = UserRequestFormatter(request, l10n).command
+            let command: String = UserRequestFormatter(request, l10n).subject
             return Headline(
                 text: say(
                     "ending.followersApplied", count: nodes.count,
                     ["nodes": l10n.names(nodes), "command": command]),
                 more: say("ending.followersApply"))
         case .commitLearned(let request, _, let node, let leader, let kind):
-            let command = UserRequestFormatter(request, l10n).command
+            let command = UserRequestFormatter(request, l10n).subject
             return Headline(
                 text: say("ending.learnsOfCommit", ["node": node, "command": command]),
                 more: say("ending.carriedCommit", ["leader": leader, "kind": l10n.name(kind)]))

@@ -31,15 +31,15 @@ package struct UserRequestFormatter: Localizing {
             return Headline(text: labels[0])
         case .unknown:
             return Headline(
-                text: say("ending.noReply", ["node": node, "command": command]),
+                text: say("ending.noReply", ["node": node, "command": subject]),
                 more: say("ending.isUnknown"))
         case .forwarded(let leader):
             return Headline(
-                text: say("ending.forwards", ["node": node, "command": command, "leader": leader]),
+                text: say("ending.forwards", ["node": node, "command": subject, "leader": leader]),
                 more: say("ending.isUnknown"))
         case .success, .refusal, .reported:
             return Headline(
-                text: say("ending.replies", ["node": node, "command": command, "reply": reply]),
+                text: say("ending.replies", ["node": node, "command": subject, "reply": reply]),
                 more: meaning)
         }
     }
@@ -70,6 +70,11 @@ package struct UserRequestFormatter: Localizing {
 
     private static func shortened(_ text: String) -> String {
         text.count <= maxLength ? text : String(text.prefix(maxLength - 1)) + "…"
+    }
+
+    /// How a headline names it. The last command of a burst stands for all of them.
+    var subject: String {
+        request.burstSize > 1 ? say("ending.lastOfBurst", ["count": request.burstSize]) : command
     }
 
     package var command: String {
@@ -106,11 +111,22 @@ package struct UserRequestFormatter: Localizing {
 }
 
 extension Simulation {
-    /// The user's requests of a proposal's node and instant; empty for any other event.
+    /// What the user sends in an event. Proposals to one node at one instant belong together.
     func requests(sentWith event: Event) -> [UserRequest] {
-        guard case .order(.proposed) = event.kind else { return [] }
-        return requests.records.filter {
-            $0.client == nil && $0.node == event.node && $0.sentAt == event.time
-        }.map { UserRequest($0) }
+        switch event.kind {
+        case .order(.proposed):
+            requests.records.filter {
+                $0.client == nil && $0.node == event.node && $0.sentAt == event.time
+            }.map { UserRequest($0) }
+        case .client(.clientSent(_, let number, _, _)) where event.cause == 0:
+            requests.record(number).map { [UserRequest($0)] } ?? []
+        case .cluster(.readAsked(let number)) where number <= reads.count:
+            [UserRequest(reads[number - 1])]
+        default: []
+        }
     }
+}
+
+extension Event.Kind {
+    var isProposal: Bool { if case .order(.proposed) = self { true } else { false } }
 }

@@ -10,10 +10,10 @@ package struct VoteClaim: Sendable {
     /// - Returns: nil unless the news is another node's vote, and is still the latest about it.
     init?(_ news: HeadlineEvent, in world: Simulation) {
         switch news.event.kind {
-        case .fact(.election(.voteGranted(_, _, let term, let candidate, _)))
+        case .fact(.election(.voteGranted(_, _, let term, let candidate, false)))
         where world.campaigns.latest(of: candidate)?.term == term:
             (voter, isCounted) = (news.event.node, false)
-        case .fact(.election(.voteCounted(let node, true, _, let grants, _, _)))
+        case .fact(.election(.voteCounted(let node, true, _, let grants, _, false)))
         where !news.event.isRepeat
             && world.campaigns.latest(of: news.subject)?.votes.granted == grants:
             (voter, isCounted) = (node, true)

@@ -22,7 +22,7 @@ package struct WriteClaim: Sendable {
         case .entrySent where world.wasSent(appended): stage = .sent
         default: return nil
         }
-        request = UserRequest(record)
+        request = UserRequest(record, in: world)
         entry = appended.position
         node = event.node
         guard world.leads(appended.leader, in: entry.term), !world.fate(of: entry).isCommitted

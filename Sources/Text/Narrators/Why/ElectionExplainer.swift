@@ -118,8 +118,10 @@ package struct ElectionExplainer: Localizing {
                     "why.noneCanGetVotes",
                     ["names": names, "votes": QuorumFormatter(l10n).votesNeeded(rivals[0].quorum)])
                 : say("why.someCanWin", ["names": names, "winners": l10n.names(winners, most: 9)])
-        case .preCandidates(let campaigns):
-            return HeadlineFormatter(l10n).candidates(campaigns, canWin: [])
+        case .preCandidates(let all) where all.count > 1:
+            return say("why.severalAskFirst", ["names": l10n.series(NodeSet(all.map(\.node)))])
+        case .preCandidates(let all):
+            return say("why.asksWhetherItCould", ["id": all[0].node, "term": all[0].term])
         case .logSupport(let node, let voters, let quorum):
             return say(
                 "why.logSupport",

@@ -197,16 +197,15 @@ package struct OutcomeFormatter: Localizing {
 
     private func clause(_ decision: RunSummary.Decision) -> String {
         switch decision {
-        case .campaigns(let node, let term):
-            say("comparison.campaigns", ["node": node, "term": term])
-        case .votes(let voter, let node, _, let isGranted):
-            say(
-                isGranted ? "comparison.votes" : "comparison.refuses",
-                ["voter": voter, "node": node])
+        case .campaigns(let node, let term): Deed.campaign(term).clause(by: node, l10n)
+        case .votes(let voter, let node, let term, isGranted: true):
+            Deed.vote(for: node, term).clause(by: voter, l10n)
+        case .votes(let voter, let node, _, isGranted: false):
+            say("comparison.refuses", ["voter": voter, "node": node])
         case .wins(let node, let term): say("comparison.wins", ["node": node, "term": term])
         case .commits(let write): say("comparison.isCommitted", count: 1, ["writes": name(write)])
         case .loses(let write): say("comparison.loses", ["write": name(write)])
-        case .stepsDown(let node, _): say("comparison.stepsDown", ["node": node])
+        case .stepsDown(let node, _): Deed.stepDown.clause(by: node, l10n)
         case .violates: say("comparison.violates")
         }
     }
