@@ -26,7 +26,7 @@ RELEASE_PROGRAM = ROOT / ".build-static/release/raftarium"
 DEBUG_PROGRAM = ROOT / ".build/debug/raftarium"
 
 # Text in the last row of the first frame that a new user sees.
-GREETING = b"to play"
+GREETING = b"must agree"
 
 ENTER_ALTERNATE_SCREEN = b"\x1b[?1049h"
 LEAVE_ALTERNATE_SCREEN = b"\x1b[?1049l"

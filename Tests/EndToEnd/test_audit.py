@@ -37,6 +37,7 @@ def test_every_statement_is_true(report: Report) -> None:
         *("frame-state", "frame-follows", "frame-cell-state", "frame-compacted", "frame-boxes"),
         *("html-side", "html-votes", "html-ballot", "html-chunks"),
         *("grid.compacted", "grid.chunks", "snapshot.label.from", "snapshot.label.addressed"),
+        "told-once",
     ],
 )
 def test_pictures_are_understood(report: Report, key: str) -> None:

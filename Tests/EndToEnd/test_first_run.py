@@ -7,19 +7,22 @@ pytestmark = [pytest.mark.screen, pytest.mark.serial]
 
 # The keys of each step of the tour, and the text that they lead to.
 TOUR = [
-    (["Space"], "page 2 of 12"),
+    (["Space"], "page 2 of 14"),
     (["p"], "propose n1 put x 1"),
-    (["Enter", ".", ".", "."], "page 3 of 12"),
-    (["|", "1", "Enter"], "Leader isolated"),
+    (["Enter", "."], "◄ x=1"),
+    (["Space"], "page 3 of 14"),
+    (["|", "1", "Enter"], "n1 is cut off"),
     (["p", "Enter", "Space"], "Only n1 has x=2"),
     (["H", "Space"], "x=2 is lost"),
 ]
 
 
-def test_first_run_opens_the_tour_and_the_second_starts_paused(program, folder):
+def test_first_screen_leads_to_the_tour_and_to_free_play(program, folder):
     with Pane(120, 40, folder) as pane:
         pane.run(quoted(program))
-        pane.until("page 1 of 12", seconds=30)
+        pane.until("5 servers must agree on one log", seconds=30)
+        pane.press("Y")
+        pane.until("page 1 of 14")
         for keys, text in TOUR:
             pane.press(*keys)
             pane.until(text, seconds=30)

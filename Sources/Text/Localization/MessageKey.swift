@@ -129,7 +129,9 @@ package struct MessageKey: Hashable, Sendable, ExpressibleByStringLiteral, Custo
         ],
         "nodePage": ["conflicts", "getsSnapshot", "known", "knownWaiting"],
         "notice": ["faster", "onlyDetails", "slower"],
-        "opening": ["logs"],
+        "opening": [
+            "logs", "play", "step", "why", "speed", "write", "crash", "partition", "lessons",
+        ],
         "page": [
             "nobodyYet", "ownVote", "timers", "leadsTooWhy", "receives", "heartbeats",
             "compactedNote", "votesNeeded", "green", "timer", "noTimerRuns", "rings", "joint",
@@ -180,12 +182,15 @@ package struct MessageKey: Hashable, Sendable, ExpressibleByStringLiteral, Custo
         "status": [
             "autoSpeed", "back", "branch", "command", "commitOf", "detail", "election", "filter",
             "find", "help", "invariantsOk", "more", "pane", "play", "quit", "running", "safe",
-            "sceneAgain", "step2", "stopBefore", "whatFollows", "why", "zoom",
+            "sceneAgain", "step2", "stopBefore", "whatFollows", "why", "zoom", "newHere",
         ],
         "story": ["entryIsInThe", "entryIsTruncated", "theLeaderHasIn"],
         "theme": ["missing"],
         "time": ["termLedBy", "terms"],
-        "tour": ["stuck", "letTimePass", "pressEnter", "tourStepOfTour", "waits"],
+        "tour": [
+            "stuck", "letTimePass", "pressEnter", "tourStepOfTour", "waits", "strayed", "watch",
+            "needsTime",
+        ],
         "transfer": ["short"],
         "whatIf": ["noMessage"],
         "why": [

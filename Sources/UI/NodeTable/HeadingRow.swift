@@ -48,7 +48,10 @@ struct HeadingRow: Localizing {
         // A rival that may still win matters more than the cards' headings, and a past one less.
         let hasOpenRivals: Bool = campaigns.contains { $0.outcome == .running }
         if !hasOpenRivals { headings.drawCardHeadings(on: &canvas) }
-        canvas.place(omitted, in: row, rows: [y], near: Canvas.leftEnd, .dim)
+        // Right after the last index, the note would be read together with that.
+        let hasWall: Bool = !table.layout.walls.isEmpty
+        canvas.place(
+            omitted, in: row, rows: [y], near: hasWall ? Canvas.rightEnd : Canvas.leftEnd, .dim)
         if hasOpenRivals { headings.drawCardHeadings(on: &canvas) }
 
         canvas.marks.isTimerNamed = nameTimers(on: &canvas)

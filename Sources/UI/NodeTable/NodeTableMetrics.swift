@@ -5,20 +5,33 @@ import RaftCore
 package struct NodeTableMetrics: Hashable {
     /// The lines of each node. 1 is a line of text, 2 adds a base below it, 3 a second line of
     /// text, 4 an upper edge, 5 a third line of text, and 6 a blank line between the nodes.
+    /// In a lecture hall, more lines make room for block letters.
     package let lines: Int
     /// How many nodes there is room for.
     package let shown: Int
     /// The rows of the heading and the nodes.
     package let height: Int
+    /// Whether names and commands may be in block letters, where there are enough lines.
+    private(set) var hasBlockLetters = false
 
     package static let headings = 1
     /// From this many lines on, an entry has its command below its term.
     package static let tallLines = 3
     package static let edgedLines = 4
-    package static let mostLines = 6
+    package static let spacedLines = 6
 
     /// The lines of text on a card.
-    var textLines: Int { lines < Self.tallLines ? 1 : lines <= Self.edgedLines ? 2 : 3 }
+    var textLines: Int {
+        let edgesAndBlank = 3
+        guard lines < Self.spacedLines else { return lines - edgesAndBlank }
+        return lines < Self.tallLines ? 1 : lines <= Self.edgedLines ? 2 : 3
+    }
+
+    package func withBlockLetters(_ areAllowed: Bool) -> NodeTableMetrics {
+        var metrics: NodeTableMetrics = self
+        metrics.hasBlockLetters = areAllowed
+        return metrics
+    }
 
     /// - Parameter rows: the most that the table may take. Nodes that don't fit are hidden.
     package init(nodes: Int, walls: Int, lines: Int, rows: Int) {
@@ -33,7 +46,7 @@ package struct NodeTableMetrics: Hashable {
     /// The rows of a table that shows all these nodes. A partition's wall takes a blank line if
     /// there is one, and the last node needs none.
     package static func height(nodes: Int, walls: Int, lines: Int) -> Int {
-        headings + nodes * lines + (lines == mostLines ? -1 : walls)
+        headings + nodes * lines + (lines >= spacedLines ? -1 : walls)
     }
 }
 
@@ -48,14 +61,14 @@ package struct Band {
     /// Whether it has several lines of text.
     var isTall: Bool { text.count > 1 }
     /// The row of its wires.
-    package var wire: Int { isTall ? text.lowerBound + 1 : text.lowerBound }
+    package var wire: Int { text.lowerBound + text.count / 2 }
     /// Its last row, where a leader or candidate has its rail.
     var rail: Int { base ?? text.upperBound - 1 }
     package var rows: Range<Int> { (top ?? text.lowerBound)..<rail + 1 }
 
     /// The rows for words beside a wire, the best first.
     var rowsBesideWire: [Int] {
-        (isTall ? [text.lowerBound] : []) + span(wire + 1, rail + 1)
+        (isTall ? [wire - 1] : []) + span(wire + 1, rail + 1)
     }
 
     init(from y: Int, _ metrics: NodeTableMetrics) {
@@ -89,7 +102,7 @@ package struct NodeTableLayout {
         for (index, group) in groups.enumerated() {
             if index > 0 {
                 let hasBlankLine: Bool =
-                    metrics.lines == NodeTableMetrics.mostLines && !nodes.isEmpty
+                    metrics.lines >= NodeTableMetrics.spacedLines && !nodes.isEmpty
                 if !hasBlankLine { y += 1 }
                 walls.append(y - 1)
             }

@@ -49,8 +49,7 @@ package struct NodeTableView {
     private mutating func placeLogs(of shown: NodeSet, mayHavePanel: Bool) {
         let textLines: Int = metrics.textLines
         let contents = AxisContents(of: shown.map { scene[$0] }, in: scene, isTall: textLines > 1)
-        let usual = TableWidths(
-            scene, tableWidth: rect.width, textLines: textLines, hasWires: hasWires)
+        let usual = TableWidths(scene, tableWidth: rect.width, metrics, hasWires: hasWires)
         let rivals: Int = sides.map(\.activeCount).max() ?? 0
         func axis(after cards: CardColumns, _ widths: TableWidths) -> LogAxis {
             LogAxis(contents, from: cards.end, room: widths.logRoom(among: right - cards.end))

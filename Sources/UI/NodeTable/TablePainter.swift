@@ -74,7 +74,7 @@ struct TablePainter: Localizing {
                     $0.node == id ? $0.index : nil
                 }
                 LogMarks(node: node, axis: axis, band: band, l10n: l10n)
-                    .draw(cursor: cursor, on: &canvas)
+                    .draw(cursor: cursor, hasProgress: scene.hasProgress, on: &canvas)
             }
             if end > axis.start { logEnds[id.arrayIndex] = end }
         }

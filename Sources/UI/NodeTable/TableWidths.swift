@@ -24,8 +24,8 @@ struct TableWidths {
     private static let mostRivals = 3
 
     /// - Parameter hasWires: false if the logs have the table to themselves.
-    init(_ scene: Scene, tableWidth: Int, textLines: Int, hasWires: Bool) {
-        wideCell = ColumnWidth.wideCell(inTableOf: tableWidth, textLines: textLines)
+    init(_ scene: Scene, tableWidth: Int, _ metrics: NodeTableMetrics, hasWires: Bool) {
+        wideCell = ColumnWidth.wideCell(inTableOf: tableWidth, metrics)
         if !hasWires {
             margin = Margin(least: 1, usual: 1, preferred: 1)
         } else if scene.isFocused, !scene.reservation.hasWires {

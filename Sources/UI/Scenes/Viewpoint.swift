@@ -29,6 +29,9 @@ package struct Viewpoint {
     package var revealsNextElection = true
     /// False for a picture that has only the logs.
     package var hasBallots = true
+    /// Whether a follower that is behind has its matchIndex, its nextIndex and the marks of a
+    /// repair. The tour doesn't explain those.
+    package var hasProgress = true
     package var cursor = Cursor()
     /// The stop that the cursor is at.
     package var subject: StopSubject?

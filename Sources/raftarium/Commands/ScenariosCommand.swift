@@ -44,6 +44,7 @@ struct ScenariosCommand: ParsableCommand, ValidatedCommand {
             printOut("")
         }
         printOut(say("cli.scenarios.open", ["name": first.name]))
+        if name == nil { printOut(say("cli.scenarios.search")) }
     }
 
     /// Reports an unknown name and suggests existing ones.

@@ -72,7 +72,6 @@ struct WatchCommand: ParsableCommand, ValidatedCommand {
         var model = try makeModel()
         model.preferences.rules = rules
         model.nameRecording(record)
-        let isDefault = model.world.options.rules == .default
         try model.offerLibrary()
         if isTour { model.startTour() }
         if let from, let chapters = model.begin(at: from), notice == nil {
@@ -84,12 +83,7 @@ struct WatchCommand: ParsableCommand, ValidatedCommand {
         try appearance.checkTerminal()
         let recorder = Recorder(
             folder: StateFolder(), url: record.map { URL(fileURLWithPath: $0) })
-        let isBare =
-            source == nil && !isTour && record == nil && seed == nil
-            && nodeCount == Self.defaultNodes
-        try appearance.show(
-            model, recorder: recorder,
-            isFirstTime: isBare && isDefault && StateFolder().recordingsByAge().isEmpty)
+        try appearance.show(model, recorder: recorder)
         // The recording was asked for, so a script must be able to tell that it is incomplete.
         if record != nil, recorder.writeError != nil { throw ExitCode(2) }
     }

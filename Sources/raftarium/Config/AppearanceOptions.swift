@@ -69,11 +69,9 @@ struct AppearanceOptions: ParsableArguments, ValidatedCommand {
     }
 
     /// Shows the model until the user quits, and records their actions.
-    /// - Parameters:
-    ///   - isFirstTime: whether this is the user's first run, so that the clock starts paused.
-    ///   - arrivals: returns what a watched cluster has newly logged; nil once its log ends.
+    /// - Parameter arrivals: returns what a watched cluster has newly logged; nil once its log ends.
     func show(
-        _ model: Model, recorder: Recorder?, isFirstTime: Bool = false,
+        _ model: Model, recorder: Recorder?,
         arrivals: (() -> WatchedLogUpdate?)? = nil
     ) throws {
         var model = model
@@ -93,7 +91,6 @@ struct AppearanceOptions: ParsableArguments, ValidatedCommand {
         recorder?.didBegin = { CrashMessage.prepare(recording: $0, terminal: name) }
         if linear.isOn { return linear.show(model, recorder: recorder) }
         let terminal = try appearance.openTerminal()
-        if isFirstTime { model.beginFirstMinute(on: terminal.size) }
         var app = App(
             model: model, terminal: terminal,
             frameInterval: 1_000_000 / appearance.plan.framesPerSecond.value,

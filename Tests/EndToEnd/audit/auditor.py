@@ -4,7 +4,7 @@ import tempfile
 from collections.abc import Iterable, Iterator
 from pathlib import Path
 
-from . import commentary, pictures, small_frames
+from . import commentary, pictures, repetition, small_frames
 from .catalog import Catalog
 from .closeup import look_closely
 from .episodes import play
@@ -61,6 +61,8 @@ def audit_session(program: Program, catalog: Catalog, session: Session, report: 
     examiners = [pictures, small_frames]
     if not session.is_closeup or session.is_played:
         examiners.append(commentary)
+    if session.only_keys is None and not session.is_closeup:
+        examiners.append(repetition)
     for examiner in examiners:
         for statement, verdict in examiner.judge(program, catalog, session, truths):
             report.add(statement, verdict)

@@ -26,14 +26,15 @@ CLOCK = re.compile(r"^─ History .* (\d+\.\d+)s$", re.M)
 OBSTACLE = re.compile(r"(only|too few|no voter) .*running.*|[^;]* cannot hear back from a majority")
 # The templates of History's rows, and playback's own.
 FAMILIES = ("playback.", "event.", "fact.", "store.", "transfer.", "client.", "members.")
+FAMILIES += ("headline.grantsVote", "headline.news.")
 # What a placeholder can stand for, unless it is a number or a node.
 VALUES = {
     "nodes": r"n\d[n\d, ad]*|\d+ nodes",
     "kind": r"\w+",
-    "entries": r"entr\w+ \d+(?: through \d+)?",
+    "entries": r"entr\w+ \d+(?: (?:through|and) \d+)?",
     "last": r"\d+(?: from term \d+)?",
     "voters": r"n\d.*",
-    "command": r"k\d+=\d+",
+    "command": r"k\d+=\d+|the last of \d+ commands",
 }
 
 

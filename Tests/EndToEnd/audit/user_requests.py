@@ -42,6 +42,13 @@ class UserRequest:
         typed = self.truth.after(first).now.command.split(maxsplit=2)[2]
         return re.sub(r"put (\w+) ", r"\1=", typed) if self.number else f"get {typed}"
 
+    def is_called(self, name: str) -> bool:
+        """A headline names the last command of a burst by the burst's size."""
+        if not (match := re.fullmatch(r"the last of (\d+) commands", name)):
+            return self.command == name
+        burst = self.truth.past("proposed", node=self.node, time_ms=self.sending["time_ms"])
+        return len(burst) == int(match[1]) and burst[-1] == self.sending
+
     @property
     def entry(self) -> Entry | None:
         proposal = self.truth.latest("requestProposed", request=self.number)

@@ -11,11 +11,10 @@ import Testing
 struct TourTests {
     /// What each page asks for, and a word of what the next one shows.
     private static let pages: [(keys: String, picture: String)] = [
-        (" ", "noop"), ("p\n...", "x=1"), ("|1\n", "PARTITION"), ("p\n ", "t1! x=2"),
-        ("H ", "x=1"),
-        ("x ", "crashed"), ("w", "3 of 5 voters"), ("P ", "compacted"),
-        ("X ", "snapshot 1–"),
-        (" ", "compacted"), ("S", "raftarium export last"),
+        (" ", "noop"), ("p\n....", "x=1"), ("|1\n", "PARTITION"), ("p\n ", "x=2"), ("H ", "x=1"),
+        ("x", "crashed"), ("S", "LEADER"), (" ", "crashed"), ("w", "3 of 5 voters"),
+        ("P ", "compacted"), ("X ", "snapshot"), ("ssssssss", "compacted"),
+        (" ", "raftarium export last"),
     ]
 
     private func model(_ size: Size = Size(width: 80, height: 24)) throws -> Model {
@@ -24,7 +23,8 @@ struct TourTests {
         model.pin(.rows)
         model.offer(
             tour: Tour(try Session(script: try #require(ScenarioLibrary.named("tour")).text)))
-        model.beginFirstMinute(on: size)
+        model.handle(.resize(size))
+        model.startTour()
         return model
     }
 
@@ -34,12 +34,14 @@ struct TourTests {
         }
     }
 
-    @Test("its keys lead through twelve pages, each with every node's indexes")
+    @Test("its keys lead through all pages, each with every node's indexes")
     func whole() throws {
         var model: Model = try model()
         for (index, page) in Self.pages.enumerated() {
             #expect(screen(of: model).text.ranges(of: /c\d+ a\d/).count >= 5)
-            press(page.keys, on: &model)
+            for key in page.keys where model.lessonState.tour?.stepIndex == index {
+                press(String(key), on: &model)
+            }
             play(&model)
             try #require(
                 model.lessonState.tour?.stepIndex == index + 1, "\(screen(of: model).text)")
@@ -55,6 +57,7 @@ struct TourTests {
         var model: Model = try model(Size(width: width, height: height))
         for index in 0...Self.pages.count {
             #expect(model.lessonState.tour?.stepIndex == index && model.captions.count > 1)
+            #expect(!screen(of: model).text.contains("matchIndex"))
             let shown = screen(of: model).text(in: try #require(model.layout).captions).split(
                 whereSeparator: \.isWhitespace)
             #expect(
@@ -79,8 +82,8 @@ struct TourTests {
         press(keys, on: &model)
         model.clearNotice()
         let text: String = screen(of: model).text
-        #expect(text.contains("pgdn resume tour  ") && text.contains("s step"))
-        #expect(text.contains("PAUSED") && !text.contains("page 3"))
+        #expect(text.contains("Press [pgdn] to return to page 3") && text.contains("s step"))
+        #expect(text.contains("PAUSED") && !text.contains("page 3 of 14"))
         #expect(text.contains("My own words") == keys.hasPrefix(":say"))
         model.handle(.pageDown)
         #expect(model.captions == captions)
@@ -141,13 +144,15 @@ struct TourTests {
         case "n1 is the leader": return nodes[0].role == .leader && holders("noop").count == 5
         case "x=1 is committed":
             return holders("x=1").count == 5 && nodes.allSatisfy { $0.applied >= 2 }
-        case "Leader isolated": return world.leader.map(world.isIsolated) == true
+        case "n1 is cut off": return world.leader.map(world.isIsolated) == true
         case "x=2 cannot commit":
             return holders("x=2") == [0] && nodes[1...].allSatisfy { $0.commit >= 3 }
         case "x=2 is lost": return holders("x=2").isEmpty && world.requests.count == 2
         case "A new leader": return leader != nil && nodes.count { !$0.isAlive } == 1
-        case "A longer log": return world.options.gcLimit == 10
-        case "Logs compacted":
+        case "The leader is down": return leader == nil && nodes.count { !$0.isAlive } == 1
+        case "The crash is undone": return leader != nil && nodes.allSatisfy(\.isAlive)
+        case "Every event has a reason": return true
+        case "The logs are compacted":
             return nodes.contains { $0.log.lastIndex < leader?.log.base.index ?? 0 }
         case "A snapshot travels": return world.incomingSnapshots.count == 1
         case "Caught up":
@@ -191,8 +196,50 @@ struct TourTests {
         #expect(options == .ofTerminalSession)
     }
 
-    @Test("it does not start by itself on a small screen")
-    func small() throws {
-        #expect(try model(Size(width: 50, height: 14)).lessonState.tour == nil)
+    @Test("the first tick puts the write on the wires")
+    func tick() throws {
+        var model: Model = try model()
+        press("⇟p\n.", on: &model)
+        #expect(screen(of: model).text.ranges(of: "◄ x=1").count == 4)
+    }
+
+    @Test("the answer of w is on the page that tells of it, also after skipping")
+    func why() throws {
+        var model: Model = try model()
+        while model.tourTitle != "Every event has a reason" { model.handle(.pageDown) }
+        #expect(model.selection.focus == .why)
+    }
+
+    @Test("the instruction looks different from the explanation")
+    func instruction() throws {
+        let buffer: ScreenBuffer = screen(of: try model())
+        #expect(buffer[5, 1].style == .text && buffer[5, 3].style == .notice)
+    }
+
+    @Test(
+        "after random keys on any page, the top rows say how to go on, and that works", .slow,
+        arguments: 0..<pages.count, sample(1, of: 1...6))
+    func wayOn(page: Int, seed: Int) throws {
+        var (model, random) = (try model(), Random(seed: UInt64(100 * seed + page)))
+        for _ in 0..<page { model.handle(.pageDown) }
+        // All but the keys that end the tour or the program, or open a lesson or a command line.
+        let keys: [Character] = Array(" sS.,dc<>oO123xXpPeEfFi|HAJVurRzwW=-ajkhlvmI\n")
+        for _ in 0..<12 {
+            press(String(keys[random.next(below: keys.count)]), on: &model)
+            play(&model, seconds: 1)
+        }
+        for layer in [ModeLayer.prompt, .overlay, .chord] { model.close(layer) }
+        while model.isSearching { model.advanceSearch() }
+        model.close(.overlay)
+        model.pause()
+        guard let tour = model.lessonState.tour else {
+            return #expect(page == Self.pages.count - 1, "only the last page ends the tour")
+        }
+        let top: String = screen(of: model).text(in: try #require(model.layout).captions)
+        #expect(top.contains(/[Pp]ress.*\[.+\]/), "\(top)")
+        guard !tour.isAtEnd else { return }
+        model.handle(.pageDown)
+        #expect(model.lessonState.tour?.stepIndex == tour.stepIndex + (tour.isLeft ? 0 : 1))
+        #expect(model.tourProgress != .strayed)
     }
 }

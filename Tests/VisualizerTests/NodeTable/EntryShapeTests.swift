@@ -44,7 +44,7 @@ struct EntryShapeTests {
 
     @Test(
         "the five states differ without color, at every size, in ASCII, and in a crashed node",
-        arguments: 1...NodeTableMetrics.mostLines, [3, 4, 6, 11])
+        arguments: 1...NodeTableMetrics.spacedLines, [3, 4, 6, 11])
     func states(lines: Int, width: Int) {
         let states: [(EntryState, isApplied: Bool)] = [
             (.memory, false), (.stored, false), (.committed, false), (.committed, true),

@@ -121,4 +121,67 @@ struct MeaningTests {
             "cluster nodes=3 seed=7\ncampaign n1\nrun 1s\n" + commands)
         #expect(user.headline == headline)
     }
+
+    @Test("each stage of a burst says that it is the burst's last command")
+    func burst() throws {
+        var user = try Stepper("cluster nodes=3 seed=7 ordered=on\ncampaign n1\nrun 1s")
+        press("P", on: &user.model)
+        let stops: [String] = user.stops(limit: 8, reading: \.headline)
+        #expect(stops.count { $0.contains("the last of 10 commands") } >= 3, "\(stops)")
+        #expect(!stops.contains { $0.contains("j=") }, "\(stops)")
+    }
+
+    @Test("a read is named by its key, paused and playing")
+    func read() throws {
+        let script = "cluster nodes=3 seed=7\ncampaign n1\nrun 1s\nread n1 color"
+        #expect(try Stepper(script).headline.contains("color"))
+        let seen: [Headline] = try headlines(playing: script, for: 10)
+        #expect(seen.first?.text == "A client sends get color to n1", "\(seen)")
+    }
+
+    @Test("a pre-candidate that tries again says so")
+    func secondPreVote() throws {
+        var user = try Stepper("cluster nodes=3 seed=7 prevote=on\ncrash n1\ncrash n3")
+        let stops: [String] = user.stops(limit: 3, reading: \.headline)
+        #expect(stops.first == "n2 starts a pre-vote for term 1")
+        #expect(stops.last == "n2 starts another pre-vote for term 1", "\(stops)")
+    }
+
+    @Test("playback names all nodes that crash together")
+    func crashes() throws {
+        #expect(try headlines(playing: Self.threeDown, for: 1).first?.text == "n1, n2 and n3 crash")
+    }
+
+    @Test("playback tells no vote that the winner does without", arguments: 1...12)
+    func lateVote(seed: Int) throws {
+        var viewer = try Viewer("cluster nodes=3 seed=\(seed)")
+        viewer.watch(for: 30) { $0.world.leader != nil }
+        let leader: NodeID = try #require(viewer.model.world.leader)
+        let counted: NodeSet = try #require(viewer.model.world.votes(for: leader)).granted
+        for sentence in viewer.sentences where sentence.contains("votes for \(leader)") {
+            #expect(counted.contains { sentence.hasPrefix("\($0) ") }, "\(sentence)")
+        }
+    }
+
+    @Test("a lost term's votes aren't counted if one of its candidates has moved on")
+    func departedCandidate() throws {
+        let start = "cluster nodes=5 seed=7 ordered=on\ncrash n5\nisolate n1\n"
+        let split = "partition n1 | n2 n3 | n4\ncampaign n2\ncampaign n4\nrun 30ms"
+        func row(after commands: String) throws -> String? {
+            let model: Model = try Stepper(start + commands + split).model
+            return eventSentences(of: model).first { $0.hasPrefix("nobody can win term 1") }
+        }
+        let departure = "campaign n1\nrun 5ms\ncampaign n1\nrun 5ms\n"
+        #expect(try row(after: departure) == "nobody can win term 1")
+        #expect(try row(after: "campaign n1\nrun 5ms\n")?.contains("granted") == true)
+    }
+
+    @Test("a write of the commitIndex doesn't report the term and the vote again")
+    func hardState() throws {
+        let script = "cluster nodes=3 seed=7 rules=tinykv\ncampaign n1\nrun 1s"
+        let user = try Stepper(script + "\npropose n1 put x 1\nrun 200ms")
+        let writes: [String] = eventSentences(of: user.model).filter { $0.hasPrefix("n2 persists") }
+        #expect(writes.count { $0.contains("its vote") } == 1, "\(writes)")
+        #expect(writes.last == "n2 persists its commitIndex")
+    }
 }

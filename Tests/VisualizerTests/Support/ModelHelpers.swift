@@ -92,3 +92,13 @@ func screen(of model: Model, glyphs: Glyphs = .unicode) -> ScreenBuffer {
 func eventSentences(of model: Model) -> [String] {
     model.history.events.map(EventNarrator(model.l10n).sentence)
 }
+
+/// Where a text is in the lowest row that has it.
+func point(of text: String, in model: Model) -> Point? {
+    let rows = screen(of: model).text.split(separator: "\n", omittingEmptySubsequences: false)
+    for (y, row) in rows.enumerated().reversed() {
+        guard let range = row.firstRange(of: text) else { continue }
+        return Point(x: row.distance(from: row.startIndex, to: range.lowerBound), y: y)
+    }
+    return nil
+}

@@ -19,9 +19,9 @@ extension Grammar {
             return .client(ClientID(client), command)
         },
         CommandRow(
-            "workload", "[clients=N] [keys=N] [puts=SHARE] [rate=N/s] [shared=on] | off",
+            "workload", "[clients=N] [keys=N] [puts=SHARE] [rate=N/s] [shared=on] [short=on] | off",
             example: "workload clients=3 keys=10 puts=50% rate=20/s",
-            offers: ["clients=", "keys=", "puts=", "rate=", "shared=on", "off"],
+            offers: ["clients=", "keys=", "puts=", "rate=", "shared=on", "short=on", "off"],
             parse: workload),
         CommandRow(
             "disk", "NODE [latency=RANGE] [full|ok]",
@@ -35,7 +35,7 @@ extension Grammar {
         var seen: [Substring] = []
         while !reader.isAtEnd {
             let (name, value) = try reader.assignment(
-                .either(["clients=", "keys=", "puts=", "rate=", "shared="]))
+                .either(["clients=", "keys=", "puts=", "rate=", "shared=", "short="]))
             try name.checkUnique(in: &seen, expected: .eachOnce)
             switch name.text {
             case "clients":
@@ -55,9 +55,12 @@ extension Grammar {
                 workload.rate = rate
             case "shared":
                 workload.isShared = try OptionKind.flag.parse(value) == .flag(true)
+            case "short":
+                workload.isShort = try OptionKind.flag.parse(value) == .flag(true)
             default:
                 throw name.fail(
-                    .misplaced, among: ["clients", "keys", "puts", "rate", "shared", "off"])
+                    .misplaced,
+                    among: ["clients", "keys", "puts", "rate", "shared", "short", "off"])
             }
         }
         return .workload(workload)

@@ -308,6 +308,6 @@ extension DiskFaults: CustomStringConvertible {
 extension Workload: CustomStringConvertible {
     public var description: String {
         "clients=\(clients) keys=\(keys) puts=\(Quantity.share.text(puts)) rate=\(rate)/s"
-            + (isShared ? " shared=on" : "")
+            + (isShared ? " shared=on" : "") + (isShort ? " short=on" : "")
     }
 }

@@ -14,6 +14,9 @@ public struct Workload: Hashable, Sendable {
     public var rate: Int
     /// Whether all clients use the same keys.
     public var isShared: Bool
+    /// Whether the commands are as short as a user's, such as `x=1`. All clients then use the same
+    /// keys, and only write or read one.
+    public var isShort = false
 
     public init(
         clients: Int = 3, keys: Int = 10, puts: Int = 500_000, rate: Int = 20,
@@ -54,10 +57,26 @@ extension Simulation {
         clients[clientIndex].nextDue =
             max(now, clients[clientIndex].nextDue)
             + Duration(microseconds: 1_000_000 / workload.rate)
+        guard !workload.isShort else {
+            let command = KeyValueCommand([shortWork(workload, of: clientIndex)])
+            return begin(command, at: clientIndex, into: &trace)
+        }
         let operations =
             workload.isShared
             ? sharedWork(workload, of: clientIndex) : [ownWork(workload, of: clientIndex)]
         begin(KeyValueCommand(operations), at: clientIndex, into: &trace)
+    }
+
+    /// The keys are x, y, z, k4, k5 and so on, in turn. No value is ever written twice.
+    private mutating func shortWork(_ workload: Workload, of clientIndex: Int)
+        -> KeyValueCommand.Operation
+    {
+        let letters: [String] = ["x", "y", "z"]
+        let count: Int = requests.count
+        let number: Int = clients[clientIndex].sequence % workload.keys
+        let key = Array((number < letters.count ? letters[number] : "k\(number + 1)").utf8)
+        guard random.chance(partsPerMillion: workload.puts) else { return .get(key: key) }
+        return .put(key: key, value: Array("\(count + 1)".utf8))
     }
 
     private mutating func ownWork(

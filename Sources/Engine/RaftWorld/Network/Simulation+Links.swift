@@ -157,3 +157,7 @@ extension Simulation {
         schedule(.flight(slot: slot, message: flight.number, number: number), at: time)
     }
 }
+
+extension Network {
+    package var hasCutLink: Bool { links.contains { $0.isCut } }
+}

@@ -46,7 +46,7 @@ package struct Playback: Sendable {
             return Notice(l10n.say(isFaster ? "speed.fastest" : "speed.slowest"))
         }
         tempo = new
-        return Notice(SpeedFormatter(l10n).notice(new))
+        return .echo(SpeedFormatter(l10n).notice(new))
     }
 
     // MARK: Clock

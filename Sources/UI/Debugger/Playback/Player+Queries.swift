@@ -209,7 +209,7 @@ extension Player {
         let tick = world.options.tick.microseconds
         let ticks = (next.left.microseconds + tick - 1) / max(1, tick)
         let (nodes, left) = (l10n.names(next.nodes, most: 3), l10n.milliseconds(next.left))
-        return Notice(
+        return .echo(
             next.nodes.count == 1
                 ? l10n.say("notice.nextTimer", count: ticks, ["node": nodes, "left": left])
                 : l10n.say("notice.nextTimers", count: ticks, ["nodes": nodes, "left": left]))

@@ -5,9 +5,18 @@ package struct Notice: Hashable, Error {
     /// A serial number, which tells apart two notices with the same text.
     package var number = 0
 
+    /// Whether the headline or the picture says the same. Only linear mode prints it then.
+    package var isEcho = false
+
     package init(_ text: String, isError: Bool = false) {
         self.text = text
         self.isError = isError
+    }
+
+    package static func echo(_ text: String) -> Notice {
+        var notice = Notice(text)
+        notice.isEcho = true
+        return notice
     }
 
     package static func error(_ text: String) -> Notice { Notice(text, isError: true) }

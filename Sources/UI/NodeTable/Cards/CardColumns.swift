@@ -23,6 +23,8 @@ struct CardColumns {
     }
 
     let nameWidth: Int
+    /// In a lecture hall, the columns at the card's left end that have its name in block letters.
+    private(set) var blockName: (columns: Range<Int>, scale: BigText.Scale)?
     private(set) var card: Range<Int>
     private(set) var panel: Range<Int>
     private(set) var term: Slot?
@@ -38,6 +40,8 @@ struct CardColumns {
     /// Whether a card of one line has values below it in place of its base.
     private(set) var hasValuesInBase = false
 
+    /// The column before a card's text.
+    var textStart: Int { blockName?.columns.upperBound ?? card.lowerBound }
     /// The column at which the logs start.
     var end: Int { panel.upperBound + 1 }
 
@@ -45,6 +49,9 @@ struct CardColumns {
     static let wideTable = 100
     /// In a narrower table, the full panel would leave long logs less room than 80 columns do.
     static let tableWithLastingPanel = 110
+    /// The role, the term and the vote.
+    static let mostTextLines = 3
+    private static let longestBlockName = "n10".count
     private static let longestRole = "stale LEADER".count
     private static let usualRole = "candidate".count
     private static let longestTerm = "term 12".count
@@ -66,8 +73,21 @@ struct CardColumns {
                 needs, isWide: tableWidth >= Self.wideTable || hasShortLogs,
                 hasBase: metrics.lines > 1)
         } else {
-            placeInSeveralLines(needs, textLines: metrics.textLines)
+            if metrics.hasBlockLetters { placeBlockName(in: scene, textLines: metrics.textLines) }
+            placeInSeveralLines(needs, textLines: min(metrics.textLines, Self.mostTextLines))
         }
+    }
+
+    private mutating func placeBlockName(in scene: Scene, textLines: Int) {
+        let names: [String] = scene.nodes.map { scene.l10n.name($0.id) }
+        // Large letters fill their last row, and would touch the timer.
+        let scale: BigText.Scale = textLines > BigText.Scale.double.height ? .double : .single
+        guard scale.height <= textLines,
+            names.allSatisfy({ $0.count <= Self.longestBlockName }),
+            names.allSatisfy({ BigText.canShow($0, scene.glyphs) })
+        else { return }
+        let width: Int = names.map { BigText.width($0, scale) }.max() ?? 0
+        blockName = (card.lowerBound + 1..<card.lowerBound + 1 + width, scale)
     }
 
     /// The width of each optional value; 0 if there is to be no room for it.
@@ -106,14 +126,14 @@ struct CardColumns {
     }
 
     private mutating func placeInSeveralLines(_ needs: Needs, textLines: Int) {
-        let x: Int = card.lowerBound
+        let x: Int = textStart
         let isVoteBesideTerm: Bool = needs.vote > 0 && textLines == 2
         let roleRoom: Int = max(Self.longestRole + 1, Self.usualRole + 1 + needs.timer)
         let firstLine: Int = nameWidth + 1 + roleRoom
         let secondLine: Int =
             Self.longestTerm + (isVoteBesideTerm ? 1 + needs.vote : 0)
             + (needs.isFull || needs.digits == 0 ? 0 : 1 + needs.compactIndexes)
-        card = x..<x + max(firstLine, secondLine) + 2
+        card = card.lowerBound..<x + max(firstLine, secondLine) + 2
         panel = card.upperBound..<card.upperBound
         let right: Int = card.upperBound - 1
         term = Slot(columns: x + 1..<x + 1 + Self.longestTerm, line: 1)

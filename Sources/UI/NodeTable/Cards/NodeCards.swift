@@ -33,6 +33,7 @@ struct NodeCards {
             if canvas.glyphs == .unicode { slab.drawBase(on: &canvas) }
         }
         let pen = Pen(columns: columns, band: band, look: look, changed: node.changedFields)
+        drawBlockName(of: node, pen, on: &canvas)
         drawNameAndRole(of: node, pen, on: &canvas)
         drawTermAndVote(of: node, pen, on: &canvas)
         drawIndexes(of: node, pen, on: &canvas)
@@ -54,7 +55,12 @@ struct NodeCards {
         let look: CardLook
         let changed: [NodeField]
 
-        func y(of slot: CardColumns.Slot) -> Int { band.text.lowerBound + slot.line }
+        /// A card with lines to spare has its text in the middle.
+        var top: Int {
+            band.text.lowerBound + max(0, band.text.count - CardColumns.mostTextLines) / 2
+        }
+
+        func y(of slot: CardColumns.Slot) -> Int { top + slot.line }
 
         func ink(_ wanted: Ink, in slot: CardColumns.Slot, for field: NodeField) -> Ink {
             let isOnCard: Bool =
@@ -64,12 +70,20 @@ struct NodeCards {
         }
     }
 
+    private func drawBlockName(of node: SceneNode, _ pen: Pen, on canvas: inout Canvas) {
+        guard let (place, scale) = columns.blockName else { return }
+        let top: Int = pen.band.text.lowerBound + (pen.band.text.count - scale.height) / 2
+        for (offset, row) in BigText.rows(of: l10n.name(node.id), scale).enumerated() {
+            canvas.put(row, place.lowerBound, top + offset, pen.look.onCard(.text))
+        }
+    }
+
     private func drawNameAndRole(of node: SceneNode, _ pen: Pen, on canvas: inout Canvas) {
-        let (x, y) = (columns.card.lowerBound, pen.band.text.lowerBound)
+        let (x, y) = (columns.textStart, pen.top)
         let name: String = TextMetrics.truncated(
             l10n.name(node.id), columns: columns.nameWidth, glyphs: canvas.glyphs)
         if scene.cursor.row == node.id {
-            canvas.put(String(canvas.glyphs.now), x - 1, y, .cursor, .bold)
+            canvas.put(String(canvas.glyphs.now), columns.card.lowerBound - 1, y, .cursor, .bold)
             if pen.look.plate == nil {
                 // On a light card, reverse video would look like a hole.
                 canvas.put(name, x + 1, y, pen.look.ground.bold.with(.underlined))

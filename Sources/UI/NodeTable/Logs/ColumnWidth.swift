@@ -12,14 +12,18 @@ enum ColumnWidth {
     static let longestCell = 14
     /// `noop`, `put x`, and `on disk` with some air, each between the sides.
     private static let (tightCell, usualCell, airyCell) = (6, 7, 11)
+    /// `noop` in block letters, with the same air and sides.
+    static let hallCell = 19
     /// The widths that `wideCell` chooses from, the greatest first.
-    static let wideCells: [Int] = [airyCell, usualCell, tightCell]
+    static let wideCells: [Int] = [hallCell, airyCell, usualCell, tightCell]
     /// `1–42` between the sides.
     static let narrowGap = 6
 
     /// The usual width of a cell with a command. A large window gives the commands some air.
-    static func wideCell(inTableOf width: Int, textLines: Int) -> Int {
-        if textLines > 2, width >= 160 { return airyCell }
+    static func wideCell(inTableOf width: Int, _ metrics: NodeTableMetrics) -> Int {
+        let textLines: Int = metrics.textLines
+        if textLines >= EntryCell.linesForBlockLetters { return hallCell }
+        if textLines > 2, width >= 160 || metrics.hasBlockLetters { return airyCell }
         return width < 100 || textLines == 1 ? tightCell : usualCell
     }
 

@@ -22,6 +22,9 @@ struct EntryCell {
     /// The width of `t1 com…`. Less than that doesn't identify a command.
     private static let leastShortened = 7
 
+    /// The term, and the command below it.
+    static let linesForBlockLetters = 1 + BigText.Scale.single.height
+
     private var color: Ink {
         isGray ? .gray : Ink(state == .conflicting ? .logConflict : .term(term))
     }
@@ -113,6 +116,16 @@ struct EntryCell {
         cell.drawText(in: body, band, slab.ink, slab.ink, isMarked: false, on: &canvas)
     }
 
+    /// The command in block letters; nil unless the cell is as large as a lecture hall's.
+    private func blockLetters(in columns: Range<Int>, spareLines: Int, _ glyphs: Glyphs)
+        -> [String]?
+    {
+        guard spareLines >= 0, columns.count + ColumnWidth.sides >= ColumnWidth.hallCell,
+            let caption, BigText.canShow(caption, glyphs), BigText.width(caption) <= columns.count
+        else { return nil }
+        return BigText.rows(of: caption, .single)
+    }
+
     /// Draws the term, and as much of the command as identifies it.
     private func drawText(
         in columns: Range<Int>, _ band: Band, _ termInk: Ink, _ captionInk: Ink,
@@ -121,7 +134,16 @@ struct EntryCell {
         let hasMark: Bool = isMarked && state == .conflicting
         let forms: [String] = hasMark ? labels.map { $0 + "!" } + labels : labels
         var label: String = canvas.fitting(forms, columns.count)
-        let top: Int = band.text.lowerBound
+        let spareLines: Int = band.text.count - Self.linesForBlockLetters
+        if let rows = blockLetters(in: columns, spareLines: spareLines, canvas.glyphs) {
+            let top: Int = band.text.lowerBound + spareLines / 2
+            canvas.center(label, in: columns, top, termInk)
+            for (offset, row) in rows.enumerated() {
+                canvas.center(row, in: columns, top + 1 + (spareLines + 1) / 2 + offset, captionInk)
+            }
+            return
+        }
+        let top: Int = max(band.text.lowerBound, band.wire - 1)
         guard band.isTall else {
             // The mark of a conflict can stand for the blank.
             let isTight: Bool = hasMark && canvas.width(label + (caption ?? "")) == columns.count

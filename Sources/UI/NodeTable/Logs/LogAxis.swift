@@ -65,6 +65,8 @@ package struct LogAxis {
         else { return airy }
         var tighter: Room = room
         tighter.wideCell = width
+        // Without block letters, a hall's cells go on like those of any large window.
+        if room.wideCell == ColumnWidth.hallCell { return freeColumns(contents, tighter) }
         return AxisPlanner(contents: contents, room: tighter).columns
     }
 

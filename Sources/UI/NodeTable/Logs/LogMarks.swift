@@ -10,14 +10,17 @@ struct LogMarks {
     let band: Band
     let l10n: Localizer
 
-    /// - Parameter cursor: the selected entry, if it is in this log.
-    func draw(cursor: LogIndex?, on canvas: inout Canvas) {
+    /// - Parameters:
+    ///   - cursor: the selected entry, if it is in this log.
+    ///   - hasProgress: whether the leader's progress with this log is marked.
+    func draw(cursor: LogIndex?, hasProgress: Bool, on canvas: inout Canvas) {
         if let cursor, let column = axis.column(of: cursor) {
             // A cell's fill and color have other meanings, so the cursor takes its left side.
             canvas.put(canvas.glyphs.now, at: column.x, band.wire, Ink(.cursor, .bold))
         }
         guard let base = band.base else { return }
         drawDeletedEntries(base, on: &canvas)
+        guard hasProgress else { return }
         if let check = node.check, case let probed = check.probed, probed.index > 0,
             probed.index <= axis.last
         {

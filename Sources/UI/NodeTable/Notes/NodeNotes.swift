@@ -154,7 +154,7 @@ struct NodeNotes: Localizing {
         let isReachable: Bool = scene.sides.contains {
             $0.contains(node.id) && $0.contains(progress.leader)
         }
-        guard isSelected || isReachable && isBehind else { return nil }
+        guard isSelected || scene.hasProgress && isReachable && isBehind else { return nil }
         let (match, next) = (progress.indexes.match, progress.indexes.next)
         var forms: [String] = forms(
             l10n.wording == .tinykv ? "wire.labProgress" : "wire.progress",

@@ -40,6 +40,11 @@ struct TimerRace {
             canvas.fill(glyphs.lowerHalf, bar, band.wire - 1, fill)
             canvas.claim(bar, band.wire - 1)
         }
+        // In a lecture hall, the bar grows with the cards.
+        for y in span(band.wire + 1, band.text.upperBound - 1) {
+            canvas.fill(glyphs.barFull, bar, y, fill)
+            canvas.claim(bar, y)
+        }
         // Full blocks in neighboring rows would merge into one shape.
         canvas.fill(band.base == nil ? glyphs.heavyLine : glyphs.barFull, bar, band.wire, fill)
         canvas.claim(bar, band.wire)

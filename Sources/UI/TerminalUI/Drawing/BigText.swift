@@ -49,17 +49,25 @@ package struct BigText: Hashable, Sendable {
             guard let form = BigText.bitmaps[character] else { return }
             let width = form[0].count * scale.rawValue
             guard x + width <= rect.maxX else { return }
-            for row in 0..<scale.height {
-                let cells =
-                    scale == .single
-                    ? BigText.row(row, of: form)
-                    : String(form[row].flatMap { $0 == "#" ? "██" : "  " })
+            for (row, cells) in BigText.rows(of: form, scale).enumerated() {
                 buffer.put(
                     cells, at: Point(x: x, y: rect.y + row), style: style,
                     modifiers: modifiers.union(.shape), maxWidth: width)
             }
             x += width + scale.rawValue
         }
+    }
+
+    /// The rows of block characters that spell a text, for a caller that has its own colors.
+    package static func rows(of text: String, _ scale: Scale) -> [String] {
+        let letters: [[String]] = text.compactMap { bitmaps[$0] }.map { rows(of: $0, scale) }
+        let gap = String(repeating: " ", count: scale.rawValue)
+        return (0..<scale.height).map { row in letters.map { $0[row] }.joined(separator: gap) }
+    }
+
+    private static func rows(of form: [String], _ scale: Scale) -> [String] {
+        guard scale == .double else { return (0..<scale.height).map { row($0, of: form) } }
+        return form.map { String($0.flatMap { $0 == "#" ? "██" : "  " }) }
     }
 
     /// Two rows of dots in one row of cells.

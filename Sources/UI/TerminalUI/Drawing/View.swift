@@ -135,14 +135,6 @@ package struct PaneFrame: Hashable, Sendable {
         return isBoxed ? rect.inset(columns: 1, rows: 1) : rect.dropFirst(rows: 1)
     }
 
-    /// Draws the rule and the note, for a caller that has its own title up to a column.
-    package func renderRule(in row: Rect, noteFrom x: Int, on buffer: inout ScreenBuffer) {
-        buffer.horizontalRule(
-            at: row.origin, width: row.width, style: isFocused ? .borderFocus : .border,
-            isFocused: isFocused)
-        renderNote(in: row, room: row.maxX - x - 2, on: &buffer)
-    }
-
     /// Draws the title and the note over the frame.
     private func renderTitle(in rect: Rect, on buffer: inout ScreenBuffer) {
         guard rect.height > 0, rect.width > 2 else { return }

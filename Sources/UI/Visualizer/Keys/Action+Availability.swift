@@ -62,6 +62,8 @@ private struct Availability: ModelLocalizing {
             guard let leader = world.leader else { return say("disabled.nobodyLeads") }
             return action == .transfer && model.selectedNode == leader
                 ? say("disabled.leadsAlready", ["node": leader]) : nil
+        case .healAll: return world.network.hasCutLink ? nil : say("disabled.noLinkIsCut")
+        case .tour: return model.lessonState.offeredTour == nil ? say("tour.thereIsNoTour") : nil
         case .addNode: return world.nextNode == nil ? say("disabled.mostNodes") : nil
         case .inspect: return reasonToInspect
         case .inspectMessage:

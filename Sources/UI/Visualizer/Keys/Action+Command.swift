@@ -1,5 +1,5 @@
-import RaftSim
 import Narrators
+import RaftSim
 
 extension Action {
     /// The script command that the action sends to the cluster; nil if it sends none, or
@@ -72,6 +72,8 @@ extension Simulation {
     var nextNode: NodeID? {
         nodes.count < Int(NodeID.max.rawValue) ? NodeID(nodes.count + 1) : nil
     }
+
+    var compactsByItself: Bool { options.gcLimit > 0 && options.gcTick > .zero }
 
     func hasNode(_ number: Int) -> Bool { (1...nodes.count).contains(number) }
 

@@ -163,11 +163,22 @@ struct ActionMenuViewModel: ModelLocalizing {
             item("l", say("screen.faultsOfALink", ["node": node]), .draft("link \(node) ")),
             item("J", say("screen.addNode", ["node": world.nextNode ?? node]), .action(.addNode)),
         ]
-        return first + memberItems(node, noLeader) + faults + lectureItems(node, down) + rest
+        return first + [trafficItem] + memberItems(node, noLeader) + faults
+            + lectureItems(node, down) + rest
             + demonstrations(at: node) + [
                 item("=", say("whatIf.menu"), .action(.whatIf)),
                 item(";", say("whatIf.menuEdit"), .action(.edit)),
             ]
+    }
+
+    /// One client, which pauses for long enough that each write ends before the next begins.
+    private var trafficItem: MenuItem {
+        guard world.workload == nil else {
+            return item("W", say("screen.stopTraffic"), .command(.workload(nil)))
+        }
+        var traffic = Workload(clients: 1, keys: 3, puts: 1_000_000, rate: 20)
+        traffic.isShort = true
+        return item("W", say("screen.startTraffic"), .command(.workload(traffic)))
     }
 
     /// What a node can become: a voter, a learner, or neither.

@@ -10,7 +10,7 @@ package struct InputState: Sendable {
     package internal(set) var search = ""
     /// The notice in the last row, until the next key.
     package internal(set) var notice: Notice?
-    /// Whether a key has been pressed. Until then the screen shows a hint on how to begin.
+    /// Whether a key has been pressed. Until then the first screen has no key bar.
     var hasReceivedKey = false
     var commandHistory: [String] = []
     /// The node that the last key or click chose; nil once something else was done.
@@ -27,6 +27,8 @@ package struct InputState: Sendable {
     package var page: TextPage? { (overlay as? PageOverlay)?.page }
     /// Whether History lists only actions and captions.
     var isActionListOpen: Bool { modes.top(of: .actionList) != nil }
+    /// The notice that takes the place of the key bar.
+    var shownNotice: Notice? { notice?.isEcho == true ? nil : notice }
     var hasError: Bool { notice?.isError == true }
 
     /// Clears what lasts only until the next key.

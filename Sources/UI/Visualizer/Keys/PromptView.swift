@@ -1,5 +1,5 @@
-import RaftSim
 import Narrators
+import RaftSim
 import TerminalUI
 
 /// An open prompt: the line being typed, and above it a solid bar across the screen. Keys mean
@@ -60,7 +60,9 @@ struct PromptView: View, ModelLocalizing {
         case .filter: " \(say("status.showOnlyNodesVotes")) "
         case .goToMark: " \(say("status.toTheMark")) "
         case .rename(let name): " " + say("status.newNameOf", ["name": name]) + " "
-        case .propose(let node): " \(BottomLine.proposeHint(at: node, in: model.world, l10n)) "
+        case .propose(let node) where model.world.isIsolated(node):
+            " \(say("status.proposeCutOff", ["node": node])) "
+        case .propose(let node): " \(say("status.propose", ["node": node])) "
         case .node(let action):
             " "
                 + say(

@@ -29,6 +29,8 @@ package struct LessonState: Sendable {
     /// The running tour, and the one that `:tour` starts.
     var tour: Tour?
     var offeredTour: Tour?
+    /// The branch of the tour's latest page. The user has not made it, so it goes unnamed.
+    var tourBranch: BranchID?
     /// The lessons that can be opened.
     var catalog = LessonCatalog()
     /// The name of the open lesson; nil outside a lesson, and for scripts that are not built in.
@@ -79,7 +81,7 @@ package struct LessonState: Sendable {
 
     /// Whether the current script has anything to narrate, so that room is reserved for captions.
     var hasCaptions: Bool {
-        presentation != nil || hasNarratedCaptions || shownTour != nil
+        presentation != nil || hasNarratedCaptions || tour != nil
             || !goals.isEmpty
     }
 

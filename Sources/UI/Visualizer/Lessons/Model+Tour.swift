@@ -32,26 +32,19 @@ extension Model {
         beginTourPage(0)
     }
 
-    /// Starts the tour for a first-time user, if the screen has room for the usual layout.
-    package mutating func beginFirstMinute(on size: Size) {
-        self.size = size
-        guard arrangement == .rows, lessonState.offeredTour != nil else { return }
-        let warning = input.notice
-        startTour()
-        input.notice = warning
+    /// Opened as a lesson, the tour returns to the user's cluster afterward.
+    mutating func openTour() {
+        guard let lesson = lessonState.catalog.lessons.first(where: \.isTour) else {
+            return startTour()
+        }
+        open(lesson)
     }
 
     /// `:tour`, `:tour skip`, `:tour off`.
     /// - Returns: false for any other arguments.
     mutating func runTour(_ words: [String]) -> Bool {
         switch words {
-        case []:
-            // Opened as a lesson, the tour returns to the user's cluster afterwards.
-            if let lesson = lessonState.catalog.lessons.first(where: \.isTour) {
-                open(lesson)
-            } else {
-                startTour()
-            }
+        case []: openTour()
         case ["skip"]: turnTourPage(forward: true)
         case ["off"]: endTour()
         default: return false
@@ -60,9 +53,7 @@ extension Model {
     }
 
     mutating func endTour() {
-        guard let tour = lessonState.tour else { return showError(l10n.say("tour.noTourIsUnder")) }
-        // The last page is in the past, from where playback would repeat the user's actions.
-        if tour.isAtEnd { travel(to: history.exactTip) }
+        guard lessonState.tour != nil else { return showError(l10n.say("tour.noTourIsUnder")) }
         lessonState.tour = nil
         playback.isForecastShown = true
         showNotice(l10n.say("tour.theTourIsOver"))
@@ -95,23 +86,34 @@ extension Model {
         guard index < tour.steps.count else { return endTour() }
         playback.jumps.leave(history.exactPlace)
         let name: String = history.unusedBranchName("tour", from: 2)
-        var commands: [Command] = [
-            .branch(.branch(name, from: history.branch.name, at: 0, inputs: 0))
-        ]
-        for step in tour.steps[..<index] {
-            commands += step.commands
-            if let goal = step.goal { commands.append(.runUntil(goal, within: Command.patience)) }
-        }
-        for command in commands where !runOrShowError(command) { return }
+        let start: Command = .branch(.branch(name, from: history.branch.name, at: 0, inputs: 0))
+        guard runOrShowError(start) else { return }
+        // On the way, the tour must not take its own steps for the user's.
+        lessonState.tour = nil
+        let hasArrived: Bool = tour.steps[..<index].allSatisfy { replay($0) }
+        lessonState.tour = tour
+        guard hasArrived else { return }
         resetView()
         player.halt(l10n)
+        if index > 0, tour.steps[index - 1].onlyAction == .why { dispatch(.why) }
         beginTourPage(index)
+    }
+
+    /// Does what a page asks of the user, as far as that changes the cluster.
+    private mutating func replay(_ step: Tour.Step) -> Bool {
+        if step.onlyAction == .stepBack {
+            synchronize()
+            dispatch(.stepBack)
+        }
+        let wait: [Command] = step.goal.map { [.runUntil($0, within: Command.patience)] } ?? []
+        return (step.commands + wait).allSatisfy { runOrShowError($0) }
     }
 
     /// Starts a page with no notice over its keys, and no selection to redirect them.
     private mutating func beginTourPage(_ index: Int) {
         let player: Player = player
         lessonState.tour?.begin(step: index, in: player)
+        lessonState.tourBranch = history.current
         playback.isForecastShown = false
         (selectedNode, selection.isZoomed) = (nil, false)
         clearNotice()
@@ -134,38 +136,42 @@ extension Model {
         return tour.step.title
     }
 
-    /// What the page says now. A single piece is only advice, and goes below the usual headline.
-    func captions(of tour: Tour) -> [CaptionView.Piece] {
-        let advice: String = Tour.replacingKeys(tour.step.instruction) { "[\(l10n.key($0))]" }
+    /// What the tour says now.
+    func text(of tour: Tour) -> TourText {
+        func key(_ action: Action) -> String { "[\(l10n.key(action))]" }
+        let instruction: String = Tour.replacingKeys(tour.step.instruction, key)
         switch tour.progress(of: player) {
-        case .waiting where playback.isPlaying || !tour.step.commands.isEmpty:
-            let keys = (play: l10n.key(.playOrPause), tick: l10n.key(.tick))
-            let text: String =
-                playback.isPlaying
-                ? l10n.say("tour.watch")
-                : l10n.say("tour.needsTime", ["play": keys.play, "tick": keys.tick])
-            return [.init(.narration, text)]
+        case .strayed where tour.isLeft:
+            let page: Int = tour.stepIndex + 1
+            return TourText(
+                instruction: l10n.say("tour.goOn", ["key": key(.nextStop), "page": page]))
+        case .waiting where playback.isPlaying:
+            return TourText(
+                instruction: l10n.say(tour.stepIndex == 0 ? "tour.wires" : "tour.plays"))
+        case .waiting where tour.step.actions.contains(.tick):
+            let (tick, play) = (key(.tick), key(.playOrPause))
+            return TourText(instruction: l10n.say("tour.ticks", ["tick": tick, "play": play]))
+        case .waiting where !tour.step.commands.isEmpty:
+            return TourText(instruction: l10n.say("tour.needsPlay", ["play": key(.playOrPause)]))
         case .asked, .waiting, .done, .strayed: break
         }
-        if tour.isAtEnd { return [.init(.narration, recordingAdvice), .init(.narration, advice)] }
-        guard let title = tourTitle, let claim = tour.step.claim else {
-            return [.init(.narration, advice)]
-        }
-        return [.init(.title, title), .init(.narration, claim), .init(.narration, advice)]
+        if tour.isAtEnd { return TourText(claim: recordingAdvice, instruction: instruction) }
+        // While the user steps through a page, the headline tells each step.
+        let hasBegun: Bool = tour.step.commands.isEmpty && tour.hasMovedOn(in: history)
+        guard let title = tourTitle, !hasBegun else { return TourText(instruction: instruction) }
+        return TourText(title: title, claim: tour.step.claim, instruction: instruction)
     }
 
-    /// How to return to a tour that was left, for linear mode, which has no key hints.
+    /// How to return to a tour that was left, for linear mode.
     var wayBackToTour: [CaptionView.Piece] {
         guard let tour = lessonState.tour, tour.isLeft else { return [] }
-        let text = l10n.say(
-            "tour.strayed", ["key": l10n.key(.nextStop), "page": tour.stepIndex + 1])
-        return [.init(.narration, text)]
+        return text(of: tour).pieces
     }
 
     /// The keys that the page asks for, and those that lead out of the tour.
     var tourHints: [Action]? {
         guard let tour = lessonState.shownTour else { return nil }
-        let own: [Action] = tourProgress == .waiting ? [.playOrPause, .tick] : tour.step.actions
+        let own: [Action] = tour.step.actions + (tour.step.goal == nil ? [] : [.playOrPause])
         return (own + [.back, .help] + (tour.isAtEnd ? [] : [.nextStop]) + [.quit]).uniqued()
     }
 }

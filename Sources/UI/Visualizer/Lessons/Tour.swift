@@ -18,6 +18,9 @@ package struct Tour: Sendable {
         var goal: Condition?
 
         var actions: [Action] { Tour.actions(in: instruction) }
+
+        /// The action that alone turns the page; nil if that takes commands or time.
+        var onlyAction: Action? { commands.isEmpty && goal == nil ? actions.first : nil }
     }
 
     /// Where the user is, compared with what the page asks for.
@@ -32,7 +35,7 @@ package struct Tour: Sendable {
     /// The cluster that the tour starts with.
     let cluster: ClusterPlan
     private(set) var stepIndex = 0
-    /// Whether the user is doing something else. Only a key hint is then left of the tour.
+    /// Whether the user is doing something else. The tour then only says how to return.
     var isLeft = false
     private var isKeyPressed = false
     /// Where the page began, and the number of inputs before that.
@@ -60,7 +63,7 @@ package struct Tour: Sendable {
                 steps[last].claim = text
             case .narration(.say(let text)): steps[last].instruction = text
             case .narration(.expect(let condition)): steps[last].condition = condition
-            case .narration: break
+            case .narration, .branch: break
             case .runUntil(let goal, _): steps[last].goal = goal
             default: steps[last].commands.append(line.command)
             }
@@ -137,7 +140,9 @@ package struct Tour: Sendable {
                 history.current != start.place.branch || history.journal.count > written.inputs
             return hasActed || isIgnored ? .strayed : .asked
         }
-        if step.actions.first == .stepBack, isKeyPressed { return .done }
+        // If time has passed on the page, it takes more than one step to undo the last action.
+        let goesBack: Bool = step.onlyAction == .stepBack
+        if goesBack, isKeyPressed, holds(steps[stepIndex + 1].condition, player) { return .done }
         guard history.moves >= start.place.moves, history.isPast(start.place, of: history.branch)
         else { return .strayed }
         let given: [Input] = history.journal[start.inputs..<(history.moves - history.stepCount)]
@@ -149,12 +154,16 @@ package struct Tour: Sendable {
         }
         guard isExpected else { return .strayed }
         let isGiven: Bool = given.count == expected.inputs.count
-        guard isGiven, step.goal != nil || !step.commands.isEmpty || isKeyPressed else {
+        guard isGiven, step.goal != nil || !step.commands.isEmpty || isKeyPressed && !goesBack
+        else {
             return holds(step.condition, player) && !isIgnored ? .asked : .strayed
         }
         guard holds(step.goal, player) else { return .waiting }
         return holds(steps[stepIndex + 1].condition, player) ? .done : .strayed
     }
+
+    /// Whether anything has happened since the page began.
+    func hasMovedOn(in history: History) -> Bool { history.place != start.place }
 
     func holds(_ condition: Condition?, _ player: Player) -> Bool {
         condition.map(player.holds) ?? true

@@ -51,6 +51,7 @@ extension Action {
         .searchPrevious: ["find previous", "search previous"],
         .back: ["out"],
         .lessons: ["list of lessons"],
+        .tour: ["guided tour"],
         .source: ["source pane"],
         .quit: ["quit", "exit"],
     ]

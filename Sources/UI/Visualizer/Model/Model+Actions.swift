@@ -40,7 +40,7 @@ extension Model {
     private mutating func performUnclaimed(_ action: Action) {
         switch action {
         case .playOrPause: playOrPause()
-        case .slower, .faster: showNotice(playback.changeSpeed(isFaster: action == .faster, l10n))
+        case .slower, .faster: changeSpeed(isFaster: action == .faster)
         case .stepForward, .stepBack: step(forward: action == .stepForward)
         case .nodeForward, .nodeBack: step(forward: action == .nodeForward, at: target)
         case .storyForward, .storyBack: continueStory(forward: action == .storyForward)
@@ -94,6 +94,7 @@ extension Model {
         case .branchTree: open(BranchTree(in: self))
         case .help: open(HelpOverlay(in: self))
         case .lessons: open(LessonList(in: self))
+        case .tour: if lessonState.tour == nil { openTour() } else { goToNextStop() }
         case .menu: open(MenuOverlay(in: self))
         case .theme: open(ThemePicker(in: self))
 
@@ -130,6 +131,7 @@ extension Model {
         input.chosenNode = nil
         switch target {
         case .action(let action): return trigger(action)
+        case .newCaption: return open(Prompt(.command, text: "say "))
         case nil: return
         case .pane(let pane), .tab(let pane): selection.focus(on: pane, in: world)
         case .view(let view): selection.show(side: view)

@@ -40,19 +40,15 @@ extension Model {
             performAimed(.propose(.node(node), .operation(put)))
         }
         player.joinSteps(since: start)
-        if input.notice?.isError == false {
-            let size: Int = value.bytes.count
-            var text: String = l10n.say(
-                "notice.proposedTen",
-                ["node": node, "first": keys[0], "last": keys[9], "size": l10n.size(size)])
-            let isSomeoneAway: Bool =
-                world.partitionGroups.count > 1 || world.nodes.contains { !$0.isUp }
-            if isSomeoneAway, !world.isObserved, lessonState.shownTour == nil,
-                world.options.gcLimit > 0
-            {
-                text += ". " + l10n.say("notice.howToSnapshot", ["limit": world.options.gcLimit])
-            }
-            showNotice(text)
+        guard input.notice?.isError == false else { return }
+        let isSomeoneAway: Bool =
+            world.partitionGroups.count > 1 || world.nodes.contains { !$0.isUp }
+        if isSomeoneAway, !world.isObserved, lessonState.shownTour == nil, world.compactsByItself {
+            return showNotice(l10n.say("notice.howToSnapshot", ["limit": world.options.gcLimit]))
         }
+        let size: String = l10n.size(value.bytes.count)
+        let text: String = l10n.say(
+            "notice.proposedTen", ["node": node, "first": keys[0], "last": keys[9], "size": size])
+        showNotice(.echo(text))
     }
 }

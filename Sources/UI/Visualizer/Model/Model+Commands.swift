@@ -220,7 +220,7 @@ extension Model {
     {
         switch (line?.command, world.leaderOfTimers, world.verdict) {
         case (.narration(.say(let narration)), _, _) where line?.moment == nil:
-            showNotice(narration)
+            showNotice(.echo(narration))
         case (.narration(.look(let target)), _, _) where line?.moment == nil:
             look(at: target)
             showNotice(text)
@@ -237,7 +237,8 @@ extension Model {
         default:
             let text =
                 line.flatMap { PartialCompaction($0.command, in: world) }?.sentence(l10n) ?? text
-            guard let parent else { return showNotice(text) }
+            let isEvident: Bool = line?.moment == nil && line?.command.hasEvidentEffect == true
+            guard let parent else { return showNotice(isEvident ? .echo(text) : Notice(text)) }
             // Acting in the past starts a branch that the user did not ask for, so say so.
             let branch = history.branch.name
             showNotice(
@@ -401,6 +402,16 @@ extension Model {
 }
 
 extension Command {
+    /// Whether the headline or the picture shows what it has done.
+    fileprivate var hasEvidentEffect: Bool {
+        switch self {
+        case .step, .run, .runUntil, .propose, .client, .read, .workload, .campaign, .transfer,
+            .timers, .crash, .restart, .freeze, .thaw, .partition, .cut, .isolate, .heal, .rejoin:
+            true
+        default: false
+        }
+    }
+
     /// Whether only a leader can serve it, so that the user means the role and not the node.
     fileprivate var isMeantForLeader: Bool {
         if case .transfer = self { return true }

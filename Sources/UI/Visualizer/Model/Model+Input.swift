@@ -78,7 +78,7 @@ extension Model {
 
     /// Whether the mouse is on a notice. That covers the hints, so none of them is meant.
     private func isOnNotice(_ key: Key) -> Bool {
-        guard case .mouse(let event) = key, input.notice != nil else { return false }
+        guard case .mouse(let event) = key, input.shownNotice != nil else { return false }
         return layout?.bottom.contains(event.point) == true
     }
 

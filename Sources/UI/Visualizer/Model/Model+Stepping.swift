@@ -1,3 +1,4 @@
+import Debugger
 import Narrators
 import RaftSim
 import TerminalUI
@@ -24,6 +25,13 @@ extension Model {
         if !input.hasError, lessonState.shownTour == nil {
             showNotice(player.nextTimeoutNotice(l10n))
         }
+    }
+
+    mutating func changeSpeed(isFaster: Bool) {
+        var notice: Notice = playback.changeSpeed(isFaster: isFaster, l10n)
+        // A lesson's page has no speed in its status line.
+        if focusedPage != nil { notice.isEcho = false }
+        showNotice(notice)
     }
 
     mutating func cycleDetail() {

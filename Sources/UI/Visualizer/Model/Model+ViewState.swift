@@ -14,18 +14,20 @@ extension Model {
         let pictured = pictured
         // A film keeps the rows of its focused pages in between them.
         let hasFocus = preferences.isExport ? lessonState.lastFocus != nil : focusedPage != nil
+        let screen: Rect = Rect(size).dropLast(columns: SourceView.columns(in: self))
         return ScreenLayout(
-            Rect(size).dropLast(columns: SourceView.columns(in: self)), wish: preferences.layout,
+            screen, wish: preferences.layout,
             needs: ScreenLayout.Needs(
                 nodes: world.nodes.count,
                 groups: pictured.lessonViewpoint.rowGroups(in: pictured.world).count,
                 captionRows: CaptionView.rows(self, in: size), focus: selection.focus,
                 isZoomed: selection.isZoomed, hasFullLegend: preferences.hasFullLegend,
                 lesson: lessonExtent, page: focusedPage?.focus,
-                isLesson: isPresenting || hasFocus, hasEvents: history.tipMoves > 0,
+                isLesson: isPresenting || hasFocus, isTour: lessonState.tour != nil,
+                hasViewNames: ViewNames.areShown(in: screen, self), hasEvents: history.tipMoves > 0,
                 isFigure: preferences.isFigure,
                 wantsTimeline: focusedPage?.shows(.timeline)
-                    ?? (preferences.isFigure ? false : nil),
+                    ?? (preferences.isFigure || lessonState.tour != nil ? false : nil),
                 sideDiagram: selection.side.diagramSize(in: world)))
     }
 
@@ -222,7 +224,7 @@ extension Model {
     /// The captions for the current moment.
     var captions: [CaptionView.Piece] {
         if let tour = lessonState.shownTour {
-            return captions(of: tour)
+            return text(of: tour).pieces
         }
         guard let presentation = lessonState.presentation, !player.isAtSearchStop else {
             let own: [CaptionView.Piece]? = visitedPage.map {

@@ -202,7 +202,10 @@ package struct Model: Sendable {
     /// Shows the outcome of the user's last request.
     private mutating func showAnswer() {
         guard let number = why.request, input.prompt == nil else { return }
-        guard let record = world.requests.record(number) else { return why.request = nil }
+        guard let record = world.requests.record(number) else {
+            why.request = nil
+            return
+        }
         guard !record.isOpen else { return }
         why.request = nil
         guard lessonState.shownTour == nil else { return }
@@ -210,6 +213,8 @@ package struct Model: Sendable {
         showNotice(
             request.outcome, of: CommandFormatter(l10n).full(record.payload),
             isError: !request.isSuccess)
+        // The picture has the reply, but may cut a value short.
+        input.notice?.isEcho = request.isSuccess && !UserRequest(record).hasValue
     }
 
     /// Applies the changed options that concern the screen.

@@ -25,6 +25,8 @@ package struct Selection: Equatable, Sendable {
     package internal(set) var sideOffset = 0
     /// The same for the Snapshots pane.
     var snapshotsOffset = 0
+    /// Whether the user has clicked a view's name. The names then stay, even beside History.
+    private(set) var keepsViewNames = false
     /// The selected row of the history: its number, and the key that finds it when rows move.
     var row: Int?
     var rowKey: RowKey?
@@ -119,6 +121,7 @@ package struct Selection: Equatable, Sendable {
 
     /// Shows a side view, or for nil, History below the nodes.
     mutating func show(side view: SideView?) {
+        keepsViewNames = true
         guard let view else {
             (focus, isZoomed) = (.nodes, false)
             return
@@ -194,6 +197,7 @@ package struct Selection: Equatable, Sendable {
     /// Backs out one level: out of another pane, out of the zoom, or out of the selected items.
     /// - Returns: false if there was nothing to back out of.
     mutating func stepOut() -> Bool {
+        keepsViewNames = false
         if focus == .nodes, isZoomed {
             isZoomed = false
             return true

@@ -58,7 +58,10 @@ enum ModeLayer: Comparable {
 
 /// What a mode puts in the bottom line.
 enum Hints {
-    /// The keys of these actions, as far as they are enabled and fit.
+    /// The keys of free play, each in its fixed place.
+    /// - Parameter last: the keys that end the present state, the most urgent first.
+    case usual(last: [Action])
+    /// The keys of these actions, as far as they fit.
     /// - Parameter labels: for the actions that don't have their usual meaning.
     case actions([Action], labels: [Action: String] = [:])
     /// A fixed line, for keys that are not actions.

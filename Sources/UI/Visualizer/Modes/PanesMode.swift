@@ -68,63 +68,45 @@ struct PanesMode: Mode {
         // This saves an export the work in each of its frames.
         guard model.preferences.showsKeys else { return nil }
         if let actions = model.tourHints { return .actions(actions) }
-        var actions: [Action] = ActionList.edits(in: model)
         // On a lesson's page, the script has chosen the view, and the page keys matter most.
         let hasOwnView: Bool = model.wayOut != nil && !model.isOnScript
-        if model.isExperimenting || model.lessonState.hasLeftTour { actions.append(.nextStop) }
-        if hasOwnView || model.stepBeforeAnswer != nil || model.canLeaveLesson {
-            actions.append(.back)
+        let canGoBack: Bool = hasOwnView || model.stepBeforeAnswer != nil || model.canLeaveLesson
+        let back: [Action] = canGoBack ? [.back] : []
+        let targeted: [Action] = ActionList.edits(in: model) + (hasOwnView ? aimed(in: model) : [])
+        if !targeted.isEmpty {
+            return .actions(
+                back + targeted + [.playOrPause, .stepForward, .stepBack, .help, .quit])
         }
-        if hasOwnView, actions.first != .remove { actions += targetedActions(in: model) }
-        if model.world.stoppingFinding != nil { actions += [.source, .rebuild] }
-        if model.isAtLessonEnd { actions += [.nextStop, .lessons] }
-        actions += usualActions(in: model)
-        let canUndo = model.playback.jumps.undoes(on: model.history.current)
-        return .actions(actions.uniqued().filter { $0 != .visitedBack || canUndo })
+        if model.isPresenting, !model.isExperimenting {
+            return .actions(back + pageActions(in: model))
+        }
+        return .usual(last: lastActions(in: model, back: back))
     }
 
-    /// The keys whose target the selection has changed.
-    private func targetedActions(in model: Model) -> [Action] {
+    /// The keys for a selected message or link, which have other meanings then.
+    private func aimed(in model: Model) -> [Action] {
         if model.selection.isAmongLinks { return [.menu, .nextView, .fault] }
-        if model.messageInFocus != nil {
-            return model.isAmongMessages ? [.fault, .deliver, .menu] : [.menu, .deliver, .fault]
-        }
-        if model.selection.focus == .messages { return [.nextView] }
-        return model.selectedNode != nil || model.selectedCampaign != nil ? [.fault, .undo] : []
+        guard model.messageInFocus != nil else { return [] }
+        return model.isAmongMessages ? [.fault, .deliver, .menu] : [.menu, .deliver, .fault]
     }
 
-    private func usualActions(in model: Model) -> [Action] {
-        if model.isExperimenting {
-            let first: [Action] = [
-                .nextStop, .overrule, .visitedBack, .playOrPause, .stepForward, .tick,
-            ]
-            return first + everydayActions(in: model)
-        }
-        if model.isPresenting {
-            guard model.focusedPage == nil else {
-                return [.nextStop, .previousStop, .playOrPause, .help]
-            }
-            let first: [Action] = [
-                .nextStop, .previousStop, .playOrPause, .resetScene, .reveal, .present,
-            ]
-            return first + everydayActions(in: model)
-        }
-        // Without a leader a proposal goes nowhere, so its hint makes room for the what-if key.
-        let prefersWhatIf =
-            model.world.currentLeader == nil && Action.whatIf.disabledReason(in: model) == nil
-        return everydayActions(in: model).filter { $0 != .propose || !prefersWhatIf }
+    private func pageActions(in model: Model) -> [Action] {
+        let turning: [Action] =
+            [.nextStop] + (model.isAtLessonEnd ? [.lessons] : []) + [.previousStop, .playOrPause]
+        guard model.focusedPage == nil else { return turning + [.help] }
+        return turning + [.resetScene, .reveal, .present, .stepForward, .stepBack, .help, .quit]
     }
 
-    /// While there is a fault, the key that repairs it comes before the keys that cause more.
-    private func everydayActions(in model: Model) -> [Action] {
-        let canRestart = !model.isAmongMessages && Action.undo.disabledReason(in: model) == nil
-        let repairs: [Action] =
-            (model.world.partitionGroups.count > 1 ? [.healAll] : []) + (canRestart ? [.undo] : [])
-        let rest: [Action] = [
-            .visitedBack, .help, .quit, .why, .whatIf, .fault, .partition, .menu, .nextView,
-        ]
-        return [.overrule, .playOrPause, .stepForward, .stepBack, .propose]
-            + (repairs.isEmpty || model.isAmongMessages ? [.fault] : repairs) + rest
+    /// The way out of a violation, an experiment or a view comes first, and then the repairs.
+    private func lastActions(in model: Model, back: [Action]) -> [Action] {
+        var actions: [Action] = [.overrule]
+        if model.world.stoppingFinding != nil { actions += [.source, .rebuild] }
+        if model.isExperimenting { actions.append(.nextStop) }
+        if model.selection.focus != .nodes { actions += back }
+        actions += model.isAmongMessages ? [.healAll] : [.healAll, .undo]
+        if model.lessonState.hasLeftTour { actions.append(.nextStop) }
+        if model.selection.focus == .messages { actions.append(.nextView) }
+        return (actions + back).uniqued().filter { $0.disabledReason(in: model) == nil }
     }
 }
 

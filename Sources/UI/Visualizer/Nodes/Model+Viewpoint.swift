@@ -45,6 +45,7 @@ extension Model {
         viewpoint.subject = player.subject
         viewpoint.isMoving = playback.runningCommentary != nil
         viewpoint.revealsNextElection = playback.revealsNextElection
+        viewpoint.hasProgress = lessonState.shownTour == nil
         viewpoint.cursor.node = selectedNode
         viewpoint.cursor.indexInView = selection.logIndexInFocus(in: world)
         if selection.focus == .log {

@@ -43,7 +43,8 @@ package enum Arrangement: String, Sendable, CaseIterable {
         case .onePane, .panes: 2
         case .small: 3
         case .medium: 4
-        case .rows, .hall, .large: 6
+        case .rows, .large: 6
+        case .hall: 9
         }
     }
 }

@@ -30,10 +30,7 @@ package struct CaptionView: View {
     static func rows(_ model: Model, in size: Size) -> Int {
         guard model.lessonState.hasCaptions else { return 0 }
         let isSmall = size.width < 100 || size.height < 30
-        if model.lessonState.shownTour != nil {
-            // A headline, a claim and an instruction. On a narrow screen, the last two wrap.
-            return size.width < 80 ? 5 : 3
-        }
+        if model.lessonState.tour != nil { return TourText.rows(on: size) }
         let rows =
             model.lessonState.presentation != nil || model.lessonState.hasNarratedCaptions
             ? max(isSmall ? 2 : 3, rowsOfLongest(in: model, size)) : 0

@@ -1,5 +1,5 @@
-import RaftSim
 import Narrators
+import RaftSim
 import TerminalUI
 
 /// The headline at the top of the screen. In order of priority, it shows what a page says or asks,
@@ -12,12 +12,11 @@ struct HeadlineView: View {
         guard rect.height > 0 else { return }
         buffer.fill(rect, style: .text)
         var rect: Rect = rect
-        if model.lessonState.shownTour != nil, case let pieces = model.captions {
-            guard pieces.count == 1 else {
-                return CaptionView.render(pieces, in: rect, on: &buffer)
-            }
-            CaptionView.render(pieces, in: rect.dropFirst(rows: 2), on: &buffer)
-            rect = rect.prefix(rows: 2)
+        if let tour = model.lessonState.tour {
+            rect = model.text(of: tour).render(in: rect, on: &buffer)
+            // The first row has the badge, which the user's own caption leaves no room for.
+            if hasCurrentCaptions { rect = rect.dropFirst(rows: 1) }
+            guard !rect.isEmpty else { return }
         }
         guard model.world.verdict.isStopped && !explainsViolation || !hasCurrentCaptions else {
             return CaptionView(model: model).render(in: rect, on: &buffer)
@@ -28,8 +27,9 @@ struct HeadlineView: View {
         }
         guard !misleadsReader else { return }
         // Leave room for the badge at the end of the first row.
+        let hasBadge: Bool = !model.lessonState.hasCaptions || model.lessonState.tour != nil
         let badge =
-            (model.lessonState.hasCaptions ? 0 : PauseBadge(model: model).width(buffer.glyphs) + 1)
+            (hasBadge ? PauseBadge(model: model).width(buffer.glyphs) + 1 : 0)
             + (leavesRoomForTime ? PauseBadge.timeWidth : 0)
         var headline = model.shownHeadline(model.l10n)
         if !headline.isViolation, TextMetrics.width(headline.more) > rect.width - 2 {

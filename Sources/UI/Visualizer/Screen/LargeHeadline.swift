@@ -1,5 +1,5 @@
-import RaftSim
 import Narrators
+import RaftSim
 import TerminalUI
 
 /// One short headline in letters three rows high, readable from the back of a lecture hall. If it
@@ -12,8 +12,9 @@ struct LargeHeadline: View {
         size.height < 24 ? 0 : scale(on: size).height + (size.height < 30 ? 0 : 1)
     }
 
+    /// Headlines are written to fit 80 columns, so all have the same size.
     private static func scale(on size: Size) -> BigText.Scale {
-        size.width >= 120 && size.height >= 36 ? .double : .single
+        size.width >= 160 && size.height >= 40 ? .double : .single
     }
 
     func render(in rect: Rect, on buffer: inout ScreenBuffer) {
@@ -21,10 +22,10 @@ struct LargeHeadline: View {
         guard !rect.isEmpty else { return }
         let (forms, fallback, style) = headline
         guard !forms.isEmpty || !fallback.isEmpty else { return }
-        // Use the largest size that fits, shortening the text if needed: the full text is below.
-        let scales = [LargeHeadline.scale(on: model.size), .single]
+        // Shorten the text if needed: the full text is below.
+        let scale: BigText.Scale = LargeHeadline.scale(on: model.size)
         func drawsLarge(_ forms: [String]) -> Bool {
-            for (text, scale) in scales.flatMap({ scale in forms.map { ($0, scale) } }) {
+            for text in forms {
                 let capitals = BigText.capitals(text)
                 guard BigText.canShow(capitals, buffer.glyphs),
                     BigText.width(capitals, scale) <= rect.width - 1

@@ -2,65 +2,116 @@ import Narrators
 import RaftSim
 import TerminalUI
 
-/// The program's name and its main keys, below a new cluster, where its history will appear.
-struct OpeningView: ModelLocalizing {
-    @Shared var model: Model
+/// The first screen, below a new cluster, where its history will appear: the program's name, what
+/// the nodes are trying to do, and the keys to begin with.
+struct OpeningView {
+    let area: Rect
+    private let name: String
+    /// Whether the name is in block letters.
+    private let isLarge: Bool
+    private let nameRect: Rect
+    private let sentence: (lines: [String], rect: Rect)
+    private var buttons: [Button] = []
 
-    private typealias Hint = (actions: [Action], label: String)
+    private struct Button {
+        let action: Action
+        let key: String
+        let label: String
+        var x = 0
+        var y = 0
 
-    /// The columns that separate the name from the keys, and the two lists from each other.
+        var width: Int { TextMetrics.width(" \(key)  \(label)") }
+        var rect: Rect { Rect(x: x, y: y, width: width, height: 1) }
+    }
+
+    private static let actions: [Action] = [.playOrPause, .tour, .lessons, .help]
+    /// The columns between the name and the sentence, and between two buttons.
     private static let gap = 3
+    /// Beside block letters, a narrower sentence would take more rows than they do.
+    private static let leastSentenceWidth = 24
 
-    private var watching: [Hint] {
-        [
-            ([.playOrPause], say("opening.play")), ([.stepForward], say("opening.step")),
-            ([.why], say("opening.why")), ([.faster, .slower], say("opening.speed")),
-        ]
-    }
+    var offersKeys: Bool { !buttons.isEmpty }
 
-    private var acting: [Hint] {
-        [
-            ([.propose], say("opening.write")), ([.fault, .undo], say("opening.crash")),
-            ([.partition, .healAll], say("opening.partition")),
-            ([.lessons], say("opening.lessons")),
-        ]
-    }
+    /// - Returns: nil unless a new cluster waits for its first event, and there is room.
+    init?(_ model: Model, _ layout: ScreenLayout) {
+        guard model.isOpening, let table = layout.table, model.selection.focus == .nodes,
+            layout.legend.isEmpty, !model.selection.keepsViewNames, CardView(in: model) == nil
+        else { return nil }
+        area = Rect(
+            x: table.x, y: table.maxY, width: table.width, height: layout.bottom.y - table.maxY)
+        let inside: Rect = area.dropFirst(columns: 2).dropLast(columns: 1)
+        buttons = Self.buttons(in: model)
 
-    func render(_ layout: ScreenLayout, on buffer: inout ScreenBuffer) {
-        guard let table = layout.table, model.selection.focus == .nodes, layout.legend.isEmpty
-        else {
-            return
+        let plain: String = model.l10n.say("opening.name")
+        let capitals: String = BigText.capitals(plain)
+        let letterRows: Int = BigText.Scale.single.height
+        isLarge =
+            BigText.canShow(capitals, model.glyphs)
+            && inside.width - BigText.width(capitals) - Self.gap >= Self.leastSentenceWidth
+            && inside.height >= letterRows + (buttons.isEmpty ? 0 : 1)
+        name = isLarge ? capitals : plain
+        let indent: Int = (isLarge ? BigText.width(name) : TextMetrics.width(name)) + Self.gap
+        let lines: [String] = TextMetrics.wrap(
+            model.l10n.say("opening.purpose", count: model.world.nodes.count),
+            columns: max(1, inside.width - indent), glyphs: model.glyphs)
+
+        // The buttons go below the sentence or, if they are too wide for that, below the name.
+        let buttonsWidth: Int = buttons.reduce(-Self.gap) { $0 + $1.width + Self.gap }
+        let areBeside: Bool = buttonsWidth <= inside.width - indent
+        let textRows: Int = max(isLarge ? letterRows : 1, lines.count)
+        // If there is only one row to spare, it parts the name from the table.
+        let lastRow: Int = max(textRows, inside.height - 2)
+        let buttonRow: Int = min((areBeside ? lines.count : textRows) + 1, lastRow)
+        let rows: Int = buttons.isEmpty ? textRows : max(textRows, buttonRow + 1)
+        guard rows <= inside.height, buttonsWidth <= inside.width else { return nil }
+
+        nameRect = inside.dropFirst(rows: (inside.height - rows + 1) / 2)
+        sentence = (lines, nameRect.dropFirst(columns: indent))
+        var x: Int = areBeside ? sentence.rect.x : nameRect.x
+        for position in buttons.indices {
+            (buttons[position].x, buttons[position].y) = (x, nameRect.y + buttonRow)
+            x += buttons[position].width + Self.gap
         }
-        let rows: Int = layout.bottom.y - table.maxY
-        let area = Rect(x: table.x, y: table.maxY, width: table.width, height: rows)
-        let name: String = say("opening.name")
-        let capitals: String = BigText.capitals(name)
-        let largeWidth: Int = BigText.width(capitals)
-        let besideLarge: [StyledLine] = keyLines(columns: area.width - largeWidth - 2 * Self.gap)
-        let isLarge: Bool =
-            BigText.canShow(capitals, model.glyphs) && besideLarge.count <= watching.count
-        let nameWidth: Int = isLarge ? largeWidth : TextMetrics.width(name)
-        let keys: [StyledLine] = keyLines(columns: area.width - nameWidth - 2 * Self.gap)
-        guard keys.count <= area.height else { return }
+    }
 
+    /// The tour says by itself what to press, and a cluster that plays has its key bar.
+    private static func buttons(in model: Model) -> [Button] {
+        guard model.lessonState.tour == nil, !model.playback.isPlaying else { return [] }
+        return actions.compactMap { action in
+            guard action.disabledReason(in: model) == nil,
+                let key = model.preferences.keyMap.bindings(to: action).first
+            else { return nil }
+            let label: String = ActionFormatter(model.l10n).hint(action)
+            return Button(action: action, key: key.name, label: label)
+        }
+    }
+
+    func render(hasTints: Bool, on buffer: inout ScreenBuffer) {
         buffer.fill(area)
-        let block: Rect = area.dropFirst(rows: (area.height - keys.count + 1) / 2).dropFirst(
-            columns: 2)
         if isLarge {
-            renderLarge(capitals, in: block, on: &buffer)
+            renderLargeName(on: &buffer)
         } else {
-            buffer.write(name, .roleLeader, .bold, in: block)
+            buffer.write(name, .roleLeader, .bold, in: nameRect)
         }
-        buffer.write(keys, in: block.dropFirst(columns: nameWidth + Self.gap))
+        buffer.write(sentence.lines.map { StyledLine($0) }, in: sentence.rect)
+        for button in buttons {
+            let key = " \(button.key) "
+            let cap: StyledLine.Span =
+                button.action == .playOrPause
+                ? StyledLine.Span(key, .roleLeader, [.reversed, .bold])
+                : StyledLine.Span(key, .logSnapshot, [hasTints ? .pale : .reversed, .bold])
+            StyledLine([cap, StyledLine.Span(" \(button.label)")])
+                .render(in: button.rect, on: &buffer)
+        }
     }
 
     /// The letters go through the colors of the picture, from the leader's to the first terms'.
-    private func renderLarge(_ name: String, in rect: Rect, on buffer: inout ScreenBuffer) {
+    private func renderLargeName(on buffer: inout ScreenBuffer) {
         let colors: [StyleRole] = [
             .roleLeader, .term(3), .term(8), .term(6), .roleCandidate, .term(4), .term(1), .term(7),
             .term(2),
         ]
-        var rest: Rect = rect
+        var rest: Rect = nameRect
         for (position, letter) in name.enumerated() {
             let text = String(letter)
             BigText(text, .single, colors[position % colors.count]).render(in: rest, on: &buffer)
@@ -68,24 +119,5 @@ struct OpeningView: ModelLocalizing {
         }
     }
 
-    /// Both lists side by side or, if that is too wide, taking turns in one column.
-    private func keyLines(columns: Int) -> [StyledLine] {
-        let gap = StyledLine.Span(String(repeating: " ", count: Self.gap))
-        let rows = zip(aligned(watching), aligned(acting)).map { $0 + [gap] + $1 }
-        let fits = rows.allSatisfy { TextMetrics.width($0.map(\.text).joined()) <= columns }
-        let spans = fits ? rows : aligned(zip(watching, acting).flatMap { [$0, $1] })
-        return spans.map { StyledLine($0) }
-    }
-
-    private func aligned(_ hints: [Hint]) -> [[StyledLine.Span]] {
-        let keys = padded(hints.map { $0.actions.map { l10n.key($0) }.joined(separator: " ") })
-        return zip(keys, padded(hints.map(\.label))).map {
-            [StyledLine.Span($0, .hintKey, .bold), StyledLine.Span("  \($1)", .text)]
-        }
-    }
-
-    private func padded(_ texts: [String]) -> [String] {
-        let width = texts.map { TextMetrics.width($0) }.max() ?? 0
-        return texts.map { TextMetrics.pad($0, columns: width) }
-    }
+    func action(at point: Point) -> Action? { buttons.first { $0.rect.contains(point) }?.action }
 }

@@ -56,11 +56,8 @@ struct PanesView: ModelLocalizing {
     private func renderTitle(
         of slot: ScreenLayout.Slot, _ why: WhyView?, on buffer: inout ScreenBuffer
     ) {
-        if let names = ViewNames(of: slot, layout, in: model) {
-            names.render(for: title(of: slot, why), on: &buffer)
-        } else if layout.isTitled(slot.pane) {
-            _ = title(of: slot, why).render(in: slot.rect, on: &buffer)
-        }
+        guard layout.isTitled(slot.pane) else { return }
+        _ = title(of: slot, why).render(in: slot.rect, on: &buffer)
     }
 
     private func title(of card: CardView) -> PaneFrame {
@@ -79,6 +76,10 @@ struct PanesView: ModelLocalizing {
 
     private func renderStatus(on buffer: inout ScreenBuffer) {
         StatusLine(model: model, layout: layout).render(on: &buffer)
+        if !layout.viewNames.isEmpty {
+            ViewNames(model, in: layout.viewNames)
+                .render(side: model.selection.side, layout, on: &buffer)
+        }
         if layout.arrangement == .onePane {
             TabLine(model: model, layout: layout).render(in: layout.tabs, on: &buffer)
         }

@@ -14,8 +14,10 @@ enum PointerTarget: Hashable {
     case row(Int)
     case pastEntry(PastEntry)
     case action(Action)
+    /// The key bar's offer to write a caption.
+    case newCaption
     case tab(PaneName)
-    /// A view's name in a title row; nil for History.
+    /// A view's name; nil for History.
     case view(SideView?)
     /// A point on the current branch: a number of moves and, between two moves, a time.
     case moment(moves: Int, time: VirtualTime?)
@@ -25,9 +27,16 @@ extension RootView {
     /// What a click at `point` hits; nil if nothing is there.
     func target(at point: Point) -> PointerTarget? {
         guard let layout = model.layout else { return nil }
+        let opening = OpeningView(model, layout)
         if layout.bottom.contains(point) {
-            return BottomLine(model: model).action(at: point, in: layout.bottom).map(
-                PointerTarget.action)
+            return BottomLine(model: model, isOpening: opening?.offersKeys == true)
+                .target(at: point, in: layout.bottom)
+        }
+        if let opening, opening.area.contains(point) {
+            return opening.action(at: point).map(PointerTarget.action)
+        }
+        if layout.viewNames.contains(point) {
+            return ViewNames(model, in: layout.viewNames).target(at: point)
         }
         if PauseBadge(model: model).area(in: layout.badge).contains(point) {
             return .action(
@@ -39,16 +48,7 @@ extension RootView {
         }
         guard let slot = layout.slot(at: point) else { return nil }
         let inside = layout.inside(slot)
-        guard inside.contains(point) else {
-            let name = ViewNames(of: slot, layout, in: model)?.names.first {
-                $0.rect.contains(point)
-            }
-            // A click on History's own title gives it the focus.
-            guard let name, name.view != nil || slot.pane != .history else {
-                return .pane(slot.pane)
-            }
-            return .view(name.view)
-        }
+        guard inside.contains(point) else { return .pane(slot.pane) }
         return target(at: point, of: slot.pane, in: inside) ?? .pane(slot.pane)
     }
 

@@ -28,7 +28,8 @@ package struct RootView: View {
         panes.validate(at: ScreenCacheKey(model, layout, on: buffer))
         let view = PanesView(model: model, layout: layout)
         view.render(on: &buffer, keeping: &panes)
-        if model.isOpening { OpeningView(model: model).render(layout, on: &buffer) }
+        let opening = OpeningView(model, layout)
+        opening?.render(hasTints: model.hasTints, on: &buffer)
         HeadlineView(model: model.pictured, leavesRoomForTime: layout.hasTimeInHeadline)
             .render(in: layout.captions, on: &buffer)
         let movingHeadline: String? = movingHeadline(in: layout, on: buffer)
@@ -47,7 +48,8 @@ package struct RootView: View {
         }
         SourceView(model: model).render(layout, on: &buffer)
         for mode in model.input.modes.visible { mode.render(model, in: rect, on: &buffer) }
-        BottomLine(model: model).render(in: rect.row(rect.height - 1), on: &buffer)
+        BottomLine(model: model, isOpening: opening?.offersKeys == true)
+            .render(in: rect.row(rect.height - 1), on: &buffer)
         return view.table
     }
 
@@ -71,7 +73,7 @@ package struct RootView: View {
         buffer.write(lines.map { StyledLine($0, .noticeWarning) }, in: rect)
         buffer.write(
             model.shownHeadline(model.l10n).text, .text, in: rect.dropFirst(rows: lines.count))
-        if model.input.prompt != nil || model.input.notice != nil {
+        if model.input.prompt != nil || model.input.shownNotice != nil {
             BottomLine(model: model).render(in: rect.row(rect.height - 1), on: &buffer)
         }
     }

@@ -15,7 +15,7 @@ package struct ScreenLayout: Sendable {
     package let arrangement: Arrangement
     /// The status line's own row; empty on a short screen, if `statusInTitle` has to do.
     package let status: Rect
-    /// History's title row, if the status line goes there first. Its own row then has what is left
+    /// The title row of History or a side view, if the status line goes there first. Its own row then has what is left
     /// over, and is usually blank.
     package private(set) var statusInTitle: Rect?
     /// The row of pane names, used when one pane is shown at a time.
@@ -25,6 +25,8 @@ package struct ScreenLayout: Sendable {
     let largeHeadline: Rect
     /// The row that ends with the badge. Beside a caption, it would be read as part of the text.
     let badge: Rect
+    /// The row above the key bar; empty if the views' names are not shown.
+    let viewNames: Rect
     package let bottom: Rect
     /// The panes that are shown. The table of nodes counts as `nodes`, with or without its grid.
     package private(set) var slots: [Slot] = []
@@ -48,6 +50,9 @@ package struct ScreenLayout: Sendable {
         var page: PageFocus?
         /// Whether it shows a lesson, with or without a `focus` on its pages, and not free play.
         var isLesson = false
+        /// Whether the tour's text takes the place of the headline.
+        var isTour = false
+        var hasViewNames = false
         /// Whether anything has happened. Until then, the timeline's rows stay blank.
         var hasEvents = true
         /// Whether it is for a figure, which can have as many rows as it needs.
@@ -94,6 +99,8 @@ package struct ScreenLayout: Sendable {
     private enum Columns {
         /// On a narrower screen, a third line of text would make the entries tall and thin.
         static let largeNodes = 160
+        /// On a narrower screen, names in block letters would take the room of the logs.
+        static let blockLetters = 100
         /// On a narrower screen, the headline needs its whole row.
         static let timeInHeadline = 100
         /// On a narrower screen, the timeline is too coarse to be worth a lane for each node.
@@ -120,19 +127,24 @@ package struct ScreenLayout: Sendable {
         tabs = hasTabs ? rect.row(statusRow + 1) : rect.prefix(rows: 0)
         bottom = rect.row(rect.height - 1)
         legend = rect.prefix(rows: 0)
-        let showsHeadline = needs.captionRows == 0 && !captions.isEmpty
+        viewNames = rect.row(rect.height - 2).prefix(rows: needs.hasViewNames ? 1 : 0)
+        let showsHeadline: Bool = (needs.captionRows == 0 || needs.isTour) && !captions.isEmpty
         let sharesTitle: Bool = showsHeadline && Self.sharesTitle(on: rect.size, arrangement, needs)
-        let hasStatusRow: Bool = !sharesTitle || rect.height >= Heights.screenWithStatusRow
+        // A side view has the status in its title, and so loses no row to the views' names.
+        let hasRowToSpare: Bool =
+            rect.height >= Heights.screenWithStatusRow && needs.focus != .messages
+        let hasStatusRow: Bool = !sharesTitle || hasRowToSpare
         status = rect.row(statusRow).prefix(rows: hasStatusRow ? 1 : 0)
         badge = showsHeadline ? captions.row(0) : status
 
         let rowsAbove: Int = status.maxY + tabs.height
-        let body = rect.dropFirst(rows: rowsAbove).dropLast(rows: 1)
+        let body = rect.dropFirst(rows: rowsAbove).dropLast(rows: viewNames.height + 1)
         let paneReplacesTable = !needs.isTableFocused && (needs.isZoomed || hasTabs)
         let footnote: Int = needs.hasFootnote ? 1 : 0
         let request = Self.rowRequest(in: body.dropLast(rows: footnote).size, arrangement, needs)
         let shares = Self.share(request, arrangement, needs)
-        metrics = request.table(lines: shares.nodeLines)
+        let hasBlockLetters: Bool = arrangement == .hall && body.width >= Columns.blockLetters
+        metrics = request.table(lines: shares.nodeLines).withBlockLetters(hasBlockLetters)
         if paneReplacesTable {
             slots = [Slot(pane: needs.focus, rect: body)]
         } else {
@@ -140,23 +152,28 @@ package struct ScreenLayout: Sendable {
             slots = [Slot(pane: .nodes, rect: body.prefix(rows: rows))]
             placeBelowTable(shares, in: body.dropFirst(rows: rows), needs)
         }
-        if sharesTitle { statusInTitle = self.rect(of: .history)?.row(0) }
+        if sharesTitle {
+            statusInTitle = (self.rect(of: .history) ?? self.rect(of: .messages))?.row(0)
+        }
     }
 
     /// Whether the time has room beside the headline.
     var hasTimeInHeadline: Bool { statusInTitle != nil && badge.width >= Columns.timeInHeadline }
 
-    /// Whether History is sure to be below the table, with room in its title row.
+    /// Whether History or a side view is sure to be shown, with room in its title row.
     private static func sharesTitle(on size: Size, _ arrangement: Arrangement, _ needs: Needs)
         -> Bool
     {
         let showsHistory: Bool =
             (needs.isTableFocused || needs.focus == .history) && !needs.isZoomed
+        let showsSideView: Bool = needs.focus == .messages && needs.hasViewNames
         let isFreePlay: Bool = !needs.isLesson && !needs.isFigure && needs.lesson == nil
-        let rowsForNodes: Int = size.height - Heights.headline - Rows.pane - 1
+        let rowsForNodes: Int =
+            size.height - max(Heights.headline, needs.captionRows) - Rows.pane - 1
         let table: Int = NodeTableMetrics.height(
             nodes: needs.nodes, walls: needs.groups - 1, lines: 1)
-        return [.rows, .small].contains(arrangement) && showsHistory && isFreePlay
+        return [.rows, .small].contains(arrangement) && (showsHistory || showsSideView)
+            && isFreePlay
             && table <= rowsForNodes
     }
 
@@ -165,7 +182,7 @@ package struct ScreenLayout: Sendable {
         -> RowShares
     {
         let fillsScreen = needs.isZoomed || arrangement == .hall
-        guard needs.isLesson || fillsScreen || needs.isFigure else {
+        guard needs.isLesson || needs.isTour || fillsScreen || needs.isFigure else {
             return RowList(request: request, stacksPanes: arrangement == .large).shares
         }
         return TableFirstRows(
@@ -186,11 +203,14 @@ package struct ScreenLayout: Sendable {
         // A figure has no window to fill.
         let isLarge: Bool =
             !needs.isFigure && (body.width >= Columns.largeNodes || arrangement == .hall)
-        let mostLines: Int = min(arrangement.maxLines, isLarge ? .max : NodeTableMetrics.edgedLines)
+        var mostLines: Int = min(arrangement.maxLines, isLarge ? .max : NodeTableMetrics.edgedLines)
+        if body.width < Columns.blockLetters {
+            mostLines = min(mostLines, NodeTableMetrics.spacedLines)
+        }
         return RowRequest(
             rows: body.height, nodes: needs.nodes, walls: needs.groups - 1,
             maxNodeLines: mostLines, hasTimeline: hasTimeline,
-            hasLanes: isRoomy && !isAlone && needs.lesson == nil,
+            hasLanes: isRoomy && !isAlone && needs.lesson == nil && !needs.isTour,
             reserved: needs.isTableFocused ? 0 : rowsForPane(among: body.height, needs),
             askedRows: askedRows(arrangement, needs))
     }

@@ -144,7 +144,7 @@ struct StatusLine: ModelLocalizing {
 
     /// The number of entries in the leader's log; nil if it is short, or is never compacted.
     private var logLength: Int? {
-        guard model.focusedPage == nil, model.world.options.gcLimit > 0,
+        guard model.focusedPage == nil, model.world.compactsByItself,
             let log = model.world.currentLeader.flatMap({ model.world.state(of: $0).log })
         else { return nil }
         let length: Int = log.lastIndex - log.base.index
@@ -184,7 +184,7 @@ struct StatusLine: ModelLocalizing {
         let history = model.history
         var parts: [Part] = []
         if history.branches.count > 1, !model.preferences.isExport, model.focusedPage == nil,
-            model.lessonState.shownTour == nil
+            history.current != model.lessonState.tourBranch
         {
             let name = TextMetrics.truncated(history.branch.name, columns: 20, glyphs: model.glyphs)
             parts.append(Part(forms: [say("status.on", ["name": name])], place: .position))

@@ -3,47 +3,31 @@ import RaftSim
 import SideViews
 import TerminalUI
 
-/// The views' names in the title row of the pane that shows them. Their places depend only on the
-/// pane's width, so that none moves away from the pointer.
+/// The views' names, after the key that cycles through them. They have the row above the key bar,
+/// so they stay under the pointer however tall a view is.
 struct ViewNames {
-    struct Name {
+    private struct Name {
         /// Nil for History.
         let view: SideView?
         let text: String
         let rect: Rect
     }
 
-    private(set) var names: [Name] = []
-    private let current: SideView?
+    private var names: [Name] = []
+    private let key: String
     private let row: Rect
 
-    /// On a narrower screen, History keeps its plain title.
-    private static let widthForHistory = 100
-    /// What the names leave at least for the pane's note.
-    private static let noteWidth = 14
-    /// What they leave for the status line, if that has no row of its own.
-    private static let statusWidth = 28
-    /// From this width on, the note gives way instead.
-    private static let widthForAllNames = 80
+    /// On a smaller screen, the names take a row only while the user looks at the views.
+    private static let roomy = Size(width: 100, height: 30)
+    /// In a narrower row, only one blank parts the names.
+    private static let airyWidth = 80
 
-    /// - Returns: nil if the pane has a plain title.
-    init?(of slot: ScreenLayout.Slot, _ layout: ScreenLayout, in model: Model) {
-        let sharesPane: Bool = layout.rect(of: .history) == nil || layout.rect(of: .messages) == nil
-        switch slot.pane {
-        case .messages: current = model.selection.side
-        case .history where sharesPane && slot.rect.width >= Self.widthForHistory:
-            // A card and the ladder's lanes have their own use for the row.
-            guard CardView(in: model) == nil, !model.wantsLadder else { return nil }
-            current = nil
-        default: return nil
-        }
-        row = slot.rect.row(0)
-        let views: [SideView?] = (sharesPane ? [nil] : []) + SideView.available(in: model.world)
-        guard model.preferences.showsKeys, views.contains(current) else { return nil }
-
-        let gap: Int = row.width >= Self.widthForHistory ? 2 : 1
-        var x: Int = row.x + 2
-        for view in views {
+    init(_ model: Model, in row: Rect) {
+        self.row = row
+        key = model.preferences.keyMap.bindings(to: .nextView).first?.name ?? ""
+        let gap: Int = row.width >= Self.airyWidth ? 2 : 1
+        var x: Int = row.x + 1 + TextMetrics.width(key) + gap
+        for view: SideView? in [nil] + SideView.available(in: model.world) {
             let text: String =
                 view.map { model.l10n.say(.member($0.rawValue, of: "view.short")) }
                 ?? model.l10n.say("screen.history")
@@ -52,22 +36,36 @@ struct ViewNames {
                 Name(view: view, text: text, rect: Rect(x: x, y: row.y, width: width, height: 1)))
             x += width + gap
         }
-        let noteWidth: Int = row.width < Self.widthForAllNames ? Self.noteWidth : 0
-        let statusWidth: Int = layout.status.isEmpty ? Self.statusWidth : 0
-        guard x + noteWidth + statusWidth <= row.maxX else { return nil }
     }
 
-    /// Draws the row of a frame, with the names in place of its title.
-    func render(for frame: PaneFrame, on buffer: inout ScreenBuffer) {
-        let end: Int = names.last?.rect.maxX ?? row.x
-        frame.renderRule(in: row, noteFrom: end + 1, on: &buffer)
-        for name in names {
-            buffer.put(" \(name.text) ", at: Point(x: name.rect.x - 1, y: row.y), style: .textDim)
+    /// Whether a screen is to have the names. A lesson's page and a hall have no use for them.
+    static func areShown(in screen: Rect, _ model: Model) -> Bool {
+        guard model.preferences.showsKeys else { return false }
+        let hasOwnView: Bool =
+            model.selection.focus == .messages && model.focusedPage?.focus.view == nil
+        let isFreePlay: Bool =
+            !model.isPresenting && model.lessonState.tour == nil && model.arrangement != .hall
+        let isRoomy: Bool = screen.width >= roomy.width && screen.height >= roomy.height
+        guard hasOwnView || model.selection.keepsViewNames || isFreePlay && isRoomy else {
+            return false
         }
-        guard let name = names.first(where: { $0.view == current }) else { return }
-        buffer.put(
-            "\(frame.isFocused ? buffer.glyphs.focus : " ")\(name.text)",
-            at: Point(x: name.rect.x - 1, y: row.y), style: frame.isFocused ? .titleFocus : .title,
-            modifiers: .bold)
+        return ViewNames(model, in: screen.row(0)).names.allSatisfy { $0.rect.maxX <= screen.maxX }
+    }
+
+    /// Marks the side view if one is on the screen, and otherwise History.
+    func render(side: SideView, _ layout: ScreenLayout, on buffer: inout ScreenBuffer) {
+        buffer.write(" \(key)", .hintKey, .bold, in: row)
+        let hasSideView: Bool = layout.rect(of: .messages) != nil
+        let hasHistory: Bool = layout.rect(of: .history) != nil
+        for name in names {
+            let isOpen: Bool = hasSideView ? name.view == side : hasHistory && name.view == nil
+            buffer.write(
+                name.text, isOpen ? .title : .textDim, isOpen ? [.bold, .underlined] : [],
+                in: name.rect)
+        }
+    }
+
+    func target(at point: Point) -> PointerTarget? {
+        names.first { $0.rect.contains(point) }.map { .view($0.view) }
     }
 }

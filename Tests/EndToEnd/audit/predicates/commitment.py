@@ -21,7 +21,8 @@ def _pending(headline: Sentence, truth: Truth) -> list[tuple[Node, Entry]]:
     """The entry that a headline is about, at each leader for which it can be waiting."""
     write = re.search(r"(k\d+)=(\d+)", headline.text)
     is_compaction = bool(headline.line.find("headline.compactionCommand"))
-    if not write and not is_compaction and "entr" not in headline.text.lower():
+    is_burst = bool(headline.line.find("ending.lastOfBurst"))
+    if is_burst or not write and not is_compaction and "entr" not in headline.text.lower():
         raise CannotJudge
 
     def is_named(entry: Entry, command: str) -> bool:

@@ -49,7 +49,9 @@ def is_a_candidate(s: Sentence, truth: Truth) -> bool:
     return node.role == "candidate" and node.term == s["term"]
 
 
-@claim("headline.news.asksFirst", "headline.isPreCandidate", "why.asksAboutTerm")
+@claim(
+    "headline.news.asksFirst", "headline.asksAgain", "headline.isPreCandidate", "why.asksAboutTerm"
+)
 def is_a_pre_candidate(s: Sentence, truth: Truth) -> bool:
     node = truth.nodes[s.subject]
     return node.role == "precandidate" and node.term + 1 == s["term"]

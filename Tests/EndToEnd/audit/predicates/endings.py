@@ -22,7 +22,7 @@ def _meant(s: Sentence, truth: Truth) -> list[UserRequest]:
         and ("node" not in s or request.node == s["node"])
         and ("request" not in s or request.number == s["request"])
         and ("client" not in s or request.client == s.values["client"])
-        and ("command" not in s or request.command == s.values["command"])
+        and ("command" not in s or request.is_called(s.values["command"]))
     ]
     reads = [request for request in requests if request.number is None]
     others = [request for request in requests if request.number]
@@ -36,7 +36,7 @@ def _have_applied(ids: set[int], request: UserRequest, truth: Truth) -> bool:
 
 def _entries(s: Sentence, truth: Truth) -> list[Entry]:
     """The entries of a sentence's command, at whichever node it was proposed."""
-    requests = (each for each in user_requests(truth) if each.command == s.values["command"])
+    requests = (each for each in user_requests(truth) if each.is_called(s.values["command"]))
     proposals = (proposal_of(request.number, truth) for request in requests if request.number)
     return [Entry(*proposal["at"]) for proposal in proposals if proposal]
 

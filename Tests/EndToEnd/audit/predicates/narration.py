@@ -29,10 +29,15 @@ def narrates(key: str, kind: str | None, values: str = "node", **constants: obje
     `values` lists the placeholders that must agree with the event. "node place=at" compares
     {node} with the field `node`, and {place} with the field `at`.
     """
+    reports(key, kind, values, **constants)
+    claim(key)(happened)
+
+
+def reports(key: str, kind: str | None, values: str, **constants: object) -> None:
+    """Like `narrates`, for a template that has its own predicate outside playback."""
     pairs = (value.partition("=") for value in values.split())
     fields = {placeholder: field or placeholder for placeholder, _, field in pairs}
     PATTERNS[key] = Pattern(kind, fields, constants)
-    claim(key)(happened)
 
 
 def qualifies(key: str, values: str = "", **constants: object) -> None:

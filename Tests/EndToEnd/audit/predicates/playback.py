@@ -3,11 +3,12 @@
 from ..cluster import Record
 from ..sentence import Sentence, counts, node_ids
 from ..truth import Truth
-from .narration import narrated, narrates
+from .narration import narrated, narrates, reports
 
 narrates("playback.campaign", "roleChanged", "term", to="candidate")
 narrates("playback.preVote", "roleChanged", "", to="precandidate")
-narrates("playback.commits", "commitAdvanced", "node index=to")
+narrates("playback.crash", "crashed", "")
+narrates("playback.restart", "restarted", "")
 narrates("playback.rejects", "appendRejected", "node leader")
 narrates("playback.applied", "applied", "")
 narrates("playback.confirmsWrite", "answered", answer="result")
@@ -16,6 +17,13 @@ narrates("playback.forwards", "proposalForwarded", "node leader=to")
 narrates("playback.splitVote", "termLost", "term")
 narrates("playback.termLost", "termLost", "term")
 narrates("playback.deletes", "conflictTruncated", "node index=through")
+
+# The paused headline has these too, and is judged by the state that it describes.
+reports("headline.news.campaigns", "roleChanged", "node term", to="candidate")
+reports("headline.news.asksFirst", "roleChanged", "node", to="precandidate")
+reports("headline.news.leads", "roleChanged", "node term", to="leader")
+reports("headline.news.commits", "commitAdvanced", "node")
+reports("headline.news.crashed", "crashed", "node")
 
 # The screen's clock has whole milliseconds.
 ROUNDING_MS = 1
@@ -26,6 +34,8 @@ def has_just_happened(s: Sentence, truth: Truth, since_ms: int, until_ms: int) -
     events = [event for event in narrated(s, truth) if event["time_ms"] <= until_ms + ROUNDING_MS]
     if s.key in ("playback.splitVote", "playback.termLost") and s["term"] in truth.history.winners:
         return False
+    if s.key == "headline.news.commits":
+        events = [event for event in events if event["to"][0] == s.indexes("entries")[-1]]
     if s.key == "playback.applied":
         events = [event for event in events if event["to"] >= s["index"]]
         # A node also applies an entry by loading a snapshot that covers it.

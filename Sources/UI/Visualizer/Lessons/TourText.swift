@@ -1,0 +1,58 @@
+import TerminalUI
+
+/// What the tour says in the top rows: an explanation, and below it what to press. Without an
+/// explanation, the usual headline has those rows.
+struct TourText {
+    var title: String?
+    var claim: String?
+    /// With the keys in brackets.
+    let instruction: String
+
+    /// On a narrower screen, the claim and the instruction each take another row.
+    private static let usualWidth = 80
+
+    /// A title, two rows for the claim, and the instruction.
+    static func rows(on size: Size) -> Int { size.width < usualWidth ? 6 : 4 }
+
+    var pieces: [CaptionView.Piece] {
+        let own: [CaptionView.Piece?] = [
+            title.map { CaptionView.Piece(.title, $0) },
+            claim.map { CaptionView.Piece(.narration, $0) },
+        ]
+        return own.compactMap(\.self) + [CaptionView.Piece(.narration, instruction)]
+    }
+
+    /// - Returns: the rows that are left for the headline.
+    func render(in rect: Rect, on buffer: inout ScreenBuffer) -> Rect {
+        let text: Rect = rect.dropFirst(columns: 1).dropLast(columns: 1)
+        let indent: String = "\(buffer.glyphs.now) "
+        let lines: [String] = TextMetrics.wrap(
+            instruction, columns: max(1, text.width - indent.count), glyphs: buffer.glyphs)
+        let own: Rect = text.suffix(rows: lines.count)
+        buffer.write(indent, .notice, .bold, in: own)
+        buffer.write(lines.map(Self.highlightingKeys), in: own.dropFirst(columns: indent.count))
+
+        let above: Rect = rect.dropLast(rows: own.height)
+        guard let claim else { return above }
+        buffer.write(title ?? "", .text, .bold, in: text.row(0))
+        let explanation: [StyledLine] = TextMetrics.wrap(
+            claim, columns: max(1, text.width), glyphs: buffer.glyphs
+        ).map { StyledLine($0) }
+        buffer.write(explanation, in: text.dropFirst(rows: 1).dropLast(rows: own.height))
+        return above.prefix(rows: 0)
+    }
+
+    private static func highlightingKeys(in line: String) -> StyledLine {
+        var styled = StyledLine()
+        var rest: Substring = line[...]
+        while let open = rest.firstIndex(of: "["),
+            let close = rest[open...].dropFirst(2).firstIndex(of: "]")
+        {
+            styled.append(String(rest[..<open]), .notice)
+            styled.append(String(rest[open...close]), .notice, [.reversed, .bold])
+            rest = rest[close...].dropFirst()
+        }
+        styled.append(String(rest), .notice)
+        return styled
+    }
+}

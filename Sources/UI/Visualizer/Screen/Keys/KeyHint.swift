@@ -1,0 +1,64 @@
+import Narrators
+import RaftSim
+import TerminalUI
+
+/// A key with its label, as the key bar shows it.
+struct KeyHint {
+    let target: PointerTarget
+    /// The columns of its place, with a blank on each side.
+    let width: Int
+    private let key: String
+    private let label: String
+    private let isEnabled: Bool
+
+    /// - Parameter label: for an action that doesn't have its usual meaning.
+    /// - Returns: nil if the action has no key, or never applies to this kind of cluster.
+    init?(_ action: Action, label: String? = nil, in model: Model) {
+        let actsOnWatchedCluster: Bool = action.row.group == .cluster && !model.takesCommands
+        guard !actsOnWatchedCluster, model.backend.refusal(of: action, model.l10n) == nil,
+            let binding = model.preferences.keyMap.bindings(to: action).first
+        else { return nil }
+        let labels = KeyLabels(model: model)
+        self.init(
+            .action(action), key: binding.name, label: label ?? labels.label(for: action),
+            reserving: label == nil ? labels.reservedWidth(for: action) : 0,
+            isEnabled: action.disabledReason(in: model) == nil)
+    }
+
+    private init(
+        _ target: PointerTarget, key: String, label: String, reserving: Int = 0,
+        isEnabled: Bool = true
+    ) {
+        self.target = target
+        self.key = key
+        self.label = label
+        self.isEnabled = isEnabled
+        width = TextMetrics.width(" \(key)  ") + max(reserving, TextMetrics.width(label))
+    }
+
+    /// Both keys for the speed, in one place. A click makes it faster.
+    static func speed(in model: Model) -> KeyHint? {
+        let keys: [String] = [Action.slower, .faster].compactMap {
+            model.preferences.keyMap.bindings(to: $0).first?.name
+        }
+        guard keys.count == 2 else { return nil }
+        let separator: String = keys.allSatisfy { $0.count == 1 } ? "" : " "
+        return KeyHint(
+            .action(.faster), key: keys.joined(separator: separator),
+            label: model.l10n.say("status.speed"))
+    }
+
+    /// A caption has no key of its own, but a command.
+    static func caption(in model: Model) -> KeyHint? {
+        model.preferences.keyMap.bindings(to: .command).first.map {
+            KeyHint(.newCaption, key: $0.name + "say", label: model.l10n.say("status.caption"))
+        }
+    }
+
+    var line: StyledLine {
+        StyledLine([
+            StyledLine.Span(" \(key)", isEnabled ? .hintKey : .border, isEnabled ? .bold : []),
+            StyledLine.Span(" \(label)", isEnabled ? .hint : .border),
+        ])
+    }
+}

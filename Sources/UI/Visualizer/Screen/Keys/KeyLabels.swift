@@ -1,0 +1,77 @@
+import Narrators
+import RaftSim
+import TerminalUI
+
+/// The words beside the keys of the key bar.
+struct KeyLabels: ModelLocalizing {
+    @Shared var model: Model
+
+    /// The width of an action's longest label in this cluster, so that its place can stay the same.
+    func reservedWidth(for action: Action) -> Int {
+        let longest: NodeID = model.world.nodes.last?.id ?? NodeID(1)
+        let other: String =
+            switch action {
+            case .playOrPause: say("status.pause")
+            case .propose: say("status.propose", ["node": longest])
+            case .fault: say("status.crash", ["target": longest])
+            default: ""
+            }
+        let all: [String] = [other, ActionFormatter(l10n).hint(action), label(for: action)]
+        return all.map { TextMetrics.width($0, glyphs: model.glyphs) }.max() ?? 0
+    }
+
+    /// What an action would do now, in a word or two.
+    func label(for action: Action) -> String {
+        switch action {
+        case .playOrPause where model.playback.isPlaying: return say("status.pause")
+        case .propose, .fault, .undo, .isolate: return targetedLabel(for: action)
+        case .deliver: return targetedLabel(for: action)
+        // In the ballot grid, the key that elsewhere drops a message crashes a node.
+        case .menu where model.selectedCampaign != nil:
+            return model.messageInFocus.map { say("status.dropOrDelay", ["message": $0]) }
+                ?? ActionFormatter(l10n).hint(action)
+        case .menu where model.selection.isAmongLinks: return say("status.links")
+        case .nextStop where model.lessonState.tour != nil:
+            return say(model.lessonState.hasLeftTour ? "status.toTheTour" : "status.skipPage")
+        case .back where model.why.path.leads(to: model.selectedRow): return say("why.back")
+        case .back:
+            return model.stepBeforeAnswer.map { say("status.backToStep", ["step": $0]) }
+                ?? model.wayOut
+                ?? say(model.lessonState.tour == nil ? "status.backToCluster" : "status.leaveTour")
+        case .nextStop: return nextStop
+        case .present: return say("status.endOfPresenting")
+        default: return ActionFormatter(l10n).hint(action)
+        }
+    }
+
+    /// The label for continuing the script. It is padded to its widest form, so that the keys after
+    /// it do not move.
+    private var nextStop: String {
+        let presentation = model.lessonState.presentation
+        let isAnswered = presentation?.question == nil || presentation?.isAnswered == true
+        let isUnderWay = presentation?.isPlaying == true
+        let meanings: [(applies: Bool, text: String)] = [
+            (model.isAtLessonEnd, say("status.nextLesson")),
+            (!model.isOnScript, say("status.toTheScript")),
+            (!isAnswered, say("status.answer")),
+            (isUnderWay, say("status.thereAtOnce")), (true, say("status.goOn")),
+        ]
+        let widths = meanings.map { TextMetrics.width($0.text, glyphs: model.glyphs) }
+        let now = meanings.first(where: \.applies)?.text ?? ""
+        return TextMetrics.pad(now, columns: widths.max() ?? 0, glyphs: model.glyphs)
+    }
+
+    /// What a key would do now, and to which node or message if it has a target.
+    private func targetedLabel(for action: Action) -> String {
+        switch action.command(in: model) {
+        case .message(let message, .drop): say("status.drop", ["value": message])
+        case .message(let message, .deliver): say("status.deliver", ["value": message])
+        case .crash(let node, _, _): say("status.crash", ["target": node])
+        case .restart(let node): say("status.restart", ["restartTarget": node])
+        case .rejoin(let node): say("status.join", ["target": node])
+        case .isolate(let node): say("status.isolate", ["target": node])
+        case .propose(.node(let node), _, _): say("status.propose", ["node": node])
+        default: ActionFormatter(l10n).hint(action)
+        }
+    }
+}
