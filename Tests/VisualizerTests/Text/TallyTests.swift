@@ -45,7 +45,7 @@ struct TallyTests {
     @Test("the sentence about a read fits 80 columns, and still names the majority")
     func widths() {
         let claims: [HeadlineClaim] = [five, joint].map {
-            .readWaits(NodeID(5), acknowledged: nodes([5]), $0)
+            .readWaits(NodeID(5), key: Array("x".utf8), acknowledged: nodes([5]), $0)
         }
         for claim in claims {
             let text = Localizer().fitting(78, .unicode) {
