@@ -5,7 +5,9 @@
 import json
 import os
 import re
+import shutil
 import subprocess
+from pathlib import Path
 
 import pytest
 from mit_lab_variants import copy_with_variants
@@ -175,7 +177,7 @@ def test_healthy_heartbeats_explain_nothing(attach, lab):
     arguments = ["--fuzz", "--runs", 5, "--stage", "replication"]
     report = text(attach(*arguments, lab=lab, bug="leader-refuses", code=1))
     assert "Start accepted none" in report and "similar request" not in report
-    assert report.endswith("and no message was lost. It needs no fault.")
+    assert report.endswith("and no message was lost meanwhile. It needs no fault.")
 
 
 @pytest.mark.long
@@ -351,3 +353,28 @@ def test_a_finding_reaches_a_pipe_before_its_lines_are_traced(program, search_pa
     story = next(chunk for chunk in chunks if b"panicked" in chunk)
     assert b"These lines" not in story and b"These lines" in b"".join(chunks)
     assert re.search(rb"The command took [\d.]+ s\b.*\n\nThe failure: ", b"".join(chunks))
+
+
+def edited_lab(folder: Path, *edits: tuple[str, str, str]) -> Path:
+    """Copies the lab, limits it to replication, and replaces a text in each of some files."""
+    copy = Path(shutil.copytree(Path(__file__).parent / "mit_lab", folder / "lab"))
+    for name, old, new in [("variants.go", 'os.Getenv("LAB_STAGE")', '"replication"'), *edits]:
+        path = copy / "raft" / name
+        assert old in path.read_text()
+        write(path, path.read_text().replace(old, new, 1))
+    return copy
+
+
+def test_a_report_names_the_messages_that_run_lost(attach, folder):
+    # The leader sends each entry once, so it stalls only if that request is lost.
+    send_once = "\trf.forEachPeer(func(peer int) { go rf.request(peer)() })\n"
+    heartbeat = """known := rf.matchIndex[peer]
+        args := AppendEntriesArgs{rf.currentTerm, known, rf.termAt(known), nil, rf.commitIndex}
+        send := func() { rf.sendEntries(peer, args) }"""
+    lab = edited_lab(
+        folder,
+        ("raft.go", "\trf.persist()\n\trf.broadcast()\n", send_once),
+        ("replication.go", "send := rf.request(peer)", heartbeat),
+    )
+    report = text(attach("--fuzz", "--runs", 20, "--jobs", 1, lab=lab, code=1))
+    assert re.search(r"in flight are lost|message to n\d is lost", report), report

@@ -60,3 +60,39 @@ def test_resume_continues_a_recording_that_the_user_named(program: Program, fold
         pane.until("To export it")
         pane.run(quoted(program, "resume"))
         pane.until("resumed mine.raft")
+
+
+def test_resume_returns_to_the_page_of_a_story(program: Program, folder: Path) -> None:
+    with Pane(100, 30, folder) as pane:
+        pane.run(quoted(program, "stories/double-vote", "--from", "2"))
+        pane.until(r"page 2 of")
+        pane.press("q")
+        pane.until("exit=0")
+        pane.run(quoted(program, "resume"))
+        pane.until("resumed the lesson")
+        assert "page 2 of" in pane.screen()
+
+
+def test_an_unused_recording_does_not_replace_the_last_session(
+    program: Program, folder: Path
+) -> None:
+    program.output("--linear", input=":crash n2\n", XDG_STATE_HOME=folder)
+    with Pane(100, 30, folder) as pane:
+        pane.run(quoted(program, "--record", folder / "unused.raft"))
+        pane.until("must agree")
+        pane.press("q")
+        pane.until("exit=0")
+        pane.run(quoted(program, "resume"))
+        pane.until("resumed")
+        assert "unused.raft" not in pane.screen()
+
+
+def test_ctrl_l_repaints_what_another_program_wrote_over(program: Program, folder: Path) -> None:
+    with Pane(100, 30, folder) as pane:
+        pane.run(quoted(program, "an-election", "--from", "5"))
+        pane.until(r"page 5 of")
+        terminal = Path(pane.tmux("display", "-p", "#{pane_tty}").strip())
+        terminal.write_text("\x1b[12;1HBroadcast message")
+        pane.until("Broadcast message")
+        pane.press("C-l")
+        wait_for(lambda: "Broadcast" not in pane.screen(), "the screen was not repainted")

@@ -1,3 +1,4 @@
+import AttachCore
 import RaftSim
 import Testing
 
@@ -22,6 +23,14 @@ struct CommandKindTests {
         ])
     func sharedLines(line: String) throws {
         #expect(try ParsedLine(parsing: line, isAttached: true).kind == command(line).kind)
+    }
+
+    @Test("every command for attached code has a kind")
+    func attachedKeywords() {
+        let unknown = ScheduleParser.commandNames.filter {
+            CommandKind(attachedKeyword: $0[...]) == nil
+        }
+        #expect(unknown == [])
     }
 
     @Test(

@@ -76,6 +76,23 @@ struct ImportTests {
         #expect(Set(wrong) == [])
     }
 
+    @Test("the visualizer imports nothing from the side features")
+    func sideFeatures() throws {
+        let sources = try SourceTree.shared.sources
+        func files(in layers: [String]) -> [SourceTree.File] {
+            sources.filter { file in layers.contains { file.path.hasPrefix("Sources/\($0)/") } }
+        }
+        let side = Set(files(in: ["Attach", "Logs"]).map(\.module))
+        #expect(side.isSuperset(of: ["AttachCore", "LogChecker", "IncidentUI"]))
+        let visualizer = files(in: ["Engine", "Text", "UI", "Export", "Content"])
+        let wrong = visualizer.filter {
+            !side.isDisjoint(with: ImportTests.modules(importedBy: $0))
+        }
+        #expect(wrong.map(\.path) == [])
+        let arrows = try ImportTests.arrows()
+        #expect(Set(visualizer.flatMap { arrows[$0.module] ?? [] }).intersection(side) == [])
+    }
+
     @Test("the web engine takes no file from the modules that draw in a terminal")
     func webEngine() throws {
         let globs = try Repository.text("Sources/Export/PageEngine/sources.txt")

@@ -1,6 +1,6 @@
 import AttachCore
 import Narrators
-import RaftCore
+import RaftSim
 
 /// A schedule in which a comment says what each command did.
 struct AnnotatedSchedule: Localizing {
@@ -10,24 +10,48 @@ struct AnnotatedSchedule: Localizing {
     private var essential: Set<String> = []
     private var commands: [(text: String, effects: [String])]
     private var states: [NodeID: ReportedState] = [:]
+    /// The messages that were in flight when the latest command began, and that it has lost.
+    private var losses: [MessageInFlight] = []
 
     /// More effects than this are summarized by the first one and the last ones.
     private static let effectLimit = 3
 
-    init(_ setup: AttachSetup, events: [ClusterEvent], _ greeting: Greeting, l10n: Localizer) {
+    init(
+        _ setup: AttachSetup, events: [AttachCore.ClusterEvent], _ greeting: Greeting,
+        l10n: Localizer
+    ) {
         (self.l10n, self.greeting) = (l10n, greeting)
         commands = [(setup.description, [])]
+        var (lastSent, lastExposed) = (0, 0)
         for event in events {
             switch event.kind {
-            case .command(let command): commands.append((command.description, []))
+            case .command(let command):
+                noteLosses()
+                commands.append((command.description, []))
+                // A command that only lets time pass doesn't look as if it lost anything.
+                let keyword: Substring = command.description.prefix { $0 != " " }
+                lastExposed = CommandKind(attachedKeyword: keyword) == .time ? lastSent : 0
             case .step(let step, _):
                 let rare = rareEffects(of: step)
                 essential.formUnion(rare)
                 commands[commands.count - 1].effects += rare + effects(of: step)
                 states[step.node] = step.answer.state ?? states[step.node]
-            case .lost, .finding: break
+                lastSent = step.sent.last?.number ?? lastSent
+            case .lost(let flight): if flight.number <= lastExposed { losses.append(flight) }
+            case .finding: break
             }
         }
+        noteLosses()
+    }
+
+    /// Makes the losses the first effect of the latest command.
+    private mutating func noteLosses() {
+        guard let first = losses.first else { return }
+        let effect: String = say(
+            "attach.effect.loses", count: losses.count,
+            ["node": first.from.description, "other": first.to.description])
+        commands[commands.count - 1].effects.insert(effect, at: 0)
+        losses = []
     }
 
     var lines: [String] {

@@ -6,7 +6,13 @@ import Visualizer
 
 /// Lines that the user typed, or that a key stands for.
 extension AttachedSession {
-    package func takes(_ word: String) -> Bool { AttachedRunner.takes(word) }
+    package func check(_ line: String) -> OwnLine? {
+        let words: [Substring] = line.split(separator: " ")
+        guard let keyword = words.first, AttachedRunner.takes(String(keyword)) else { return nil }
+        // A node that doesn't exist, or a missing argument, is no typo worth keeping the line for.
+        var parser = ScheduleParser(line[...], nodeCount: Int(NodeID.max.rawValue))
+        return words.count == 1 || (try? parser.command()) != nil ? .valid : .mistyped
+    }
 
     package func refusal(ofCommand name: String, _ l10n: Localizer) -> String? {
         name == "rules"

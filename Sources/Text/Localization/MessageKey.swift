@@ -107,7 +107,7 @@ package struct MessageKey: Hashable, Sendable, ExpressibleByStringLiteral, Custo
             "beingMadeLeft", "beingSentAs", "beingTakenOverLeft", "chunks", "disk", "fileOn", "it",
             "memory", "name", "ofReceived", "phase", "queue", "request", "round", "sentAgain",
             "size", "snapshotOf", "station", "takenOver", "to4", "toBeTakenOver", "try", "unsynced",
-            "waits", "waitsInSilence", "wanted", "wantedFailed",
+            "waits", "waitsInSilence", "wanted", "wantedFailed", "column",
         ],
         "help.table": ["act", "keys"],
         "live": ["nothingHappens", "sameRun"],
@@ -142,6 +142,7 @@ package struct MessageKey: Hashable, Sendable, ExpressibleByStringLiteral, Custo
             "key",
         ],
         "playback": ["confirms", "commits"],
+        "reply": ["related"],
         "request": ["byYou", "held"],
         "request.detail": ["persisted", "proposed", "queued", "waits"],
         "request.stage": [

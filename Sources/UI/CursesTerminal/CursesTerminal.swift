@@ -254,6 +254,10 @@ extension CursesTerminal {
             background = kind
             show(requestedTheme)
             return .background(kind)
+        case .key(.repaint):
+            cc_invalidate()
+            shown = nil
+            return .repaint
         case .key(let key): return key
         }
     }

@@ -50,14 +50,14 @@ struct HelpCommand: ParsableCommand {
             words.count == 1 ? NameSuggestion.question(for: words[0], among: names) : nil
         printError(
             suggestion.map { say("cli.help.unknown") + "; " + $0 }
-                ?? HelpCommand.text(of: HelpReply(to: text, from: index)))
+                ?? HelpCommand.text(of: Self.formatter.lines(of: HelpReply(to: text, from: index))))
         throw ExitCode(1)
     }
 
     private func printScore(of file: String) throws {
         let list = try ScriptFile.text(of: file)
         let index = HelpCommand.index
-        let score = try HelpScore(list) { HelpCommand.answer(to: $0, from: index) }
+        let score = try HelpScore(list) { HelpCommand.matches(for: $0, in: index) }
         printOut(score.report)
         if !score.missed.isEmpty { throw ExitCode(1) }
     }
@@ -83,14 +83,27 @@ struct HelpCommand: ParsableCommand {
 
     /// The answer to a question, a term or an error message; nil if nothing matches.
     static func answer(to text: String, from index: HelpIndex) -> String? {
+        answer(to: text, from: index, layout: formatter.lines(of:))
+    }
+
+    /// The answer with every match that it lists opened, which is what a score judges.
+    static func matches(for text: String, in index: HelpIndex) -> String? {
+        answer(to: text, from: index) { reply in reply.parts.flatMap(formatter.lines(of:)) }
+    }
+
+    private static var formatter: HelpReplyFormatter { HelpReplyFormatter(l10n, isInShell: true) }
+
+    private static func answer(
+        to text: String, from index: HelpIndex, layout: (HelpReply) -> [HelpReplyLine]
+    ) -> String? {
         let reply = HelpReply(to: text, from: index)
         // A script keyword has a page. If it is also a Raft term, lessons come first.
         if let page = HelpFormatter(l10n).help(about: text) {
             let hasLessons = reply.isAnswer && index.explains(text)
-            let lessons = hasLessons ? HelpCommand.text(of: reply.withoutProgram) : ""
+            let lessons = hasLessons ? HelpCommand.text(of: layout(reply.withoutProgram)) : ""
             return [lessons, page].filter { !$0.isEmpty }.joined(separator: "\n\n")
         }
-        return reply.isAnswer ? HelpCommand.text(of: reply) : nil
+        return reply.isAnswer ? HelpCommand.text(of: layout(reply)) : nil
     }
 
     /// The page for a subcommand or a help topic.
@@ -121,9 +134,9 @@ struct HelpCommand: ParsableCommand {
     }
 
     /// Formats a reply for the terminal, with an empty line before each part.
-    private static func text(of reply: HelpReply) -> String {
-        let lines = HelpFormatter(l10n).lines(of: reply)
+    private static func text(of lines: [HelpReplyLine]) -> String {
         let rows = lines.compactMap { line in if case .row(let row) = line { row } else { nil } }
+            .filter { !$0.command.isEmpty }
         let width = rows.map(\.command.count).max() ?? 0
         let isShort = rows.allSatisfy { width + $0.summary.count + 6 <= TerminalSize.textColumns }
         return lines.enumerated().map { number, line in

@@ -22,7 +22,8 @@ struct ResumeCommand: ParsableCommand {
             return try resumeRecording(bookmark.recording, in: folder)
         }
         guard let page = bookmark?.page,
-            ScenarioLibrary.named(page.source) != nil || TextFile.isRegular(page.source),
+            ScenarioLibrary.named(page.source) != nil || ScriptSource.isStory(page.source)
+                || TextFile.isRegular(page.source),
             var lesson = try? WatchCommand.parse(page.arguments)
         else { return try resumeRecording(file, in: folder) }
         let wasInHall: Bool = lesson.appearance.hall

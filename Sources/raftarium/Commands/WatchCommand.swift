@@ -151,6 +151,8 @@ struct WatchCommand: ParsableCommand, ValidatedCommand {
         model.lessonState.lessonName = script.lessonName
         if script.lessonName == nil, TextFile.isRegular(script.name) {
             model.lessonState.scriptPath = URL(fileURLWithPath: script.name).standardized.path
+        } else if ScriptSource.isStory(script.name) {
+            model.lessonState.scriptPath = script.name
         }
         if end {
             model.highlightChanges()

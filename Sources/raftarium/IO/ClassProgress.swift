@@ -15,8 +15,11 @@ final class ClassProgress {
         }
         let page: Bookmark.Page? = page(in: model)
         let isElsewhere: Bool = !file.path.hasPrefix(folder.recordings.path)
+        // A session in which nothing was done must not replace what `resume` opens.
+        let isWorthResuming: Bool =
+            isElsewhere && (bookmark?.recording == file.path || StateFolder.hasOwnWork(file))
         let new: Bookmark? =
-            page != nil || isElsewhere ? Bookmark(page: page, recording: file.path) : nil
+            page != nil || isWorthResuming ? Bookmark(page: page, recording: file.path) : nil
         if new != bookmark { folder.save(new) }
         bookmark = new
     }

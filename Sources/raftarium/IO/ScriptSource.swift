@@ -21,6 +21,12 @@ struct ScriptSource {
     /// The alias for the newest recording, unless a file has that name.
     private static let newest = "last"
 
+    private static var stories: [Scenario] {
+        Bug.allCases.map { ScenarioLibrary.story(of: $0.name) }
+    }
+
+    static func isStory(_ name: String) -> Bool { stories.contains { $0.path == name } }
+
     /// Resolves the alias `last` to a path.
     static func path(of name: String) -> String {
         guard name == newest, !FileManager.default.fileExists(atPath: name) else { return name }
@@ -45,7 +51,6 @@ struct ScriptSource {
             if name == newest {
                 throw reportError(say("cli.resume.none", ["folder": StateFolder().recordings.path]))
             }
-            let stories = Bug.allCases.map { ScenarioLibrary.story(of: $0.name) }
             if let story = stories.first(where: { $0.path == name }) {
                 return try ScriptSource(name: name, text: Array(story.text.utf8))
             }

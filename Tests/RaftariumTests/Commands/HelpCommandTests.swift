@@ -1,7 +1,7 @@
-import HelpSearch
-import RaftSim
 import ContentLibrary
+import HelpSearch
 import Narrators
+import RaftSim
 import TestSupport
 import Testing
 
@@ -18,6 +18,11 @@ struct HelpCommandTests {
         HelpCommand.answer(to: question, from: index) ?? ""
     }
 
+    /// An answer without the question above it.
+    static func body(of answer: String) -> String {
+        String(answer.drop { $0 != "\n" }.dropFirst())
+    }
+
     // MARK: Questions as people ask them
 
     @Test(
@@ -29,7 +34,7 @@ struct HelpCommandTests {
             ]))
     func questions(file: String) throws {
         let list = try HelpCommandTests.list(file)
-        let score = try HelpScore(list) { HelpCommand.answer(to: $0, from: HelpCommandTests.index) }
+        let score = try HelpScore(list) { HelpCommand.matches(for: $0, in: HelpCommandTests.index) }
         #expect(score.count >= 40)
         #expect(20 * score.missed.count <= score.count, "\(score.report)")
     }
@@ -37,7 +42,7 @@ struct HelpCommandTests {
     @Test("none of these common questions is missed")
     func commonQuestions() throws {
         let list = try HelpCommandTests.list("common.tsv")
-        let score = try HelpScore(list) { HelpCommand.answer(to: $0, from: HelpCommandTests.index) }
+        let score = try HelpScore(list) { HelpCommand.matches(for: $0, in: HelpCommandTests.index) }
         #expect(score.count >= 40)
         #expect(score.missed == [])
     }
@@ -57,7 +62,7 @@ struct HelpCommandTests {
     /// What is read before anything else: the first sentences, without what leads on.
     static func opening(_ question: String) -> String {
         var lines: [String] = []
-        for line in HelpFormatter(Localizer()).lines(
+        for line in HelpReplyFormatter(Localizer()).lines(
             of: HelpReply(to: question, from: screenIndex))
         {
             switch line {
@@ -104,37 +109,45 @@ struct HelpCommandTests {
         #expect(lines.contains { $0.contains("noop is the empty entry") })
     }
 
-    @Test("an answer names its own question, unless that is what was asked")
-    func titles() {
-        let title = "can two clusters be merged"
-        #expect(HelpCommandTests.answer(title).hasPrefix("  Two clusters cannot be merged"))
-        let other = HelpCommandTests.answer(
-            "we would love to merge our staging and production clusters")
-        #expect(other.contains(title + "\n  Two clusters cannot be merged"), "\(other)")
+    @Test(
+        "an answer starts with its question, whether or not that is what was asked",
+        arguments: [
+            "can two clusters be merged",
+            "we would love to merge our staging and production clusters",
+        ])
+    func titles(question: String) {
+        let answer = HelpCommandTests.answer(question)
+        #expect(
+            answer.contains("can two clusters be merged\n  Two clusters cannot be"), "\(answer)")
     }
 
-    @Test("below three answers with their lessons stand related ones, whole and without lessons")
-    func related() throws {
-        let reply = HelpReply(
-            to: "the leader crashed, is my entry lost", from: HelpCommandTests.index)
-        try #require(reply.parts.count > 3)
-        guard case .related(let entries) = reply.parts[3] else {
-            Issue.record("\(reply.parts[3])")
-            return
+    @Test("other matches are titles, and each title opens its match")
+    func others() throws {
+        let question = "the leader crashed, is my entry lost"
+        let answer = HelpCommandTests.answer(question)
+        #expect(answer.contains("open one with raftarium help \"TITLE\""))
+        let others = HelpReply(to: question, from: HelpCommandTests.index).parts.dropFirst()
+            .compactMap { if case .explained(let entry, _) = $0 { entry } else { nil } }
+        try #require(others.count >= 3)
+        for entry in others {
+            #expect(answer.contains("\n    \(entry.title)\n"))
+            #expect(!answer.contains(entry.meaning.prefix(40)))
+            #expect(HelpCommandTests.answer(entry.title).hasPrefix(entry.title + "\n"))
         }
-        #expect((1...3).contains(entries.count))
-        let lines = HelpFormatter(Localizer()).lines(of: reply)
-        for entry in entries {
-            let place = try #require(lines.firstIndex(of: .heading(entry.title)))
-            #expect(
-                lines[place + 1] == .row(.init(command: "", summary: entry.meaning, place: nil)))
-        }
+    }
+
+    @Test("nine replies in ten fit 24 lines")
+    func length() throws {
+        let questions = try HelpCommandTests.list("common.tsv").split(separator: "\n")
+            .map { String($0.prefix { $0 != "\t" }) }
+        let long = questions.filter { HelpCommandTests.answer($0).count { $0 == "\n" } >= 24 }
+        #expect(10 * long.count <= questions.count, "\(long)")
     }
 
     @Test("a pattern that no answer has is missed, and a question without an answer too")
     func score() throws {
         let list = "split vote\tsplit-vote\nsplit vote\tno such words\nxyzzy\t.\nno tab\n"
-        let score = try HelpScore(list) { HelpCommand.answer(to: $0, from: HelpCommandTests.index) }
+        let score = try HelpScore(list) { HelpCommand.matches(for: $0, in: HelpCommandTests.index) }
         #expect(score.count == 3)
         #expect(score.missed == ["split vote", "xyzzy"])
     }
@@ -184,8 +197,11 @@ struct HelpCommandTests {
     @Test("before a shell keys come last, unless a key is asked for")
     func keysInShell() {
         let removal = HelpCommandTests.answer("remove the leader")
-        #expect(removal.hasPrefix("  Remove the leader like any member"), "\(removal)")
-        #expect(HelpCommandTests.answer("key that crashes a node").hasPrefix("  x crashes"))
+        #expect(
+            HelpCommandTests.body(of: removal).hasPrefix("  Remove the leader like any"),
+            "\(removal)")
+        let crash = HelpCommandTests.answer("key that crashes a node")
+        #expect(HelpCommandTests.body(of: crash).hasPrefix("  x crashes"))
     }
 
     @Test(
@@ -248,13 +264,15 @@ struct HelpCommandTests {
         arguments: [
             ("what does \"4 of 5 votes\" mean?", "  The tally"),
             ("conflicts with n4", "  An entry marked"),
-            ("not known committed", "  □: A hollow"), ("WriteToDB", "  In TinyKV"),
+            ("not known committed", "□\n  A hollow"), ("WriteToDB", "  In TinyKV"),
             ("region_task.go", "No good answer"),
             ("rejoined node has conflicting entries", "how is a follower"),
             ("the best pizza topping for a leader", "No good answer"),
         ])
     func labels(question: String, start: String) {
-        #expect(HelpCommandTests.answer(question).hasPrefix(start))
+        let answer = HelpCommandTests.answer(question)
+        let startsWithBody = start.hasPrefix(" ")
+        #expect((startsWithBody ? HelpCommandTests.body(of: answer) : answer).hasPrefix(start))
     }
 
     @Test("lines to be pasted are never wrapped")
@@ -316,9 +334,9 @@ extension HelpReply {
     fileprivate var lessonNames: [String] {
         parts.flatMap { part -> [String] in
             switch part {
-            case .answer(_, _, let rows), .explained(_, let rows), .lessons(let rows):
+            case .explained(_, let rows), .lessons(let rows):
                 rows.compactMap(\.place?.lesson)
-            case .related, .program, .nothing: []
+            case .program, .nothing: []
             }
         }
     }

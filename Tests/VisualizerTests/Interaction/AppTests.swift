@@ -1,5 +1,5 @@
-import RaftSim
 import Narrators
+import RaftSim
 import TerminalUI
 import TestSupport
 import Testing
@@ -55,6 +55,19 @@ struct AppTests {
         #expect(chosen([.background(.light)]) == "default-light")
         #expect(chosen([.background(.light), .background(.dark)]) == "default-dark")
         #expect(chosen(keys(":theme mono\n") + [.background(.light)]) == "mono")
+    }
+
+    @Test("the clock goes on while an action's key repeats")
+    func heldKey() {
+        let start: [Key?] = keys(":run until leader\n:set speed=1x\n ")
+        let before = run(start).model.world.now
+        let after = run(start + keys(String(repeating: "e", count: 20))).model.world.now
+        #expect(after - before >= .seconds(1))
+    }
+
+    @Test("ctrl-l is no unknown key")
+    func repaint() {
+        #expect(run([.repaint]).model.input.notice == nil)
     }
 
     @Test("M toggles mouse capture")

@@ -40,6 +40,22 @@ struct PasteTests {
         #expect(model.input.notice?.isError == true)
     }
 
+    @Test(
+        "a wrapped paragraph is one caption, however it ends",
+        arguments: ["candidate", "candidate.", "a candidate", "候选人"])
+    func paragraph(end: String) {
+        let say: [Key] = ":say ".map(Key.character)
+        let model = model(say + [.burst("When its timer runs out, it becomes\n\(end)")])
+        #expect(model.input.prompt?.field.text.hasSuffix("becomes \(end)") == true)
+    }
+
+    @Test("a sentence that is pasted by mistake doesn't act as keys")
+    func prose() {
+        let model = model([.burst("except the next quorum")])
+        #expect(!model.hasQuit && model.history.moves == 0)
+        #expect(model.input.prompt?.field.text == "except the next quorum")
+    }
+
     @Test("a burst of input counts as a paste, even without bracketed paste")
     func burst() {
         let pasted = model([.burst("run until quiet")])

@@ -61,7 +61,7 @@ struct RuleSetScreenTests {
         #expect(screen(of: model).text.contains("◄ AppendEntries (heartbeat)"))
         press("2\n", on: &model)
         #expect(screen(of: model).text.contains("lastApplied 1"))
-        #expect(!screen(of: model).text.contains("saved to disk"))
+        #expect(!screen(of: model).text.contains("also on its disk"))
         press("⎋2p\n", on: &model)
         #expect(screen(of: model).text.contains("not leader, try n1"))
         press("x\n", on: &model)

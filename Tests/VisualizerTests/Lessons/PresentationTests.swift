@@ -280,6 +280,29 @@ struct PresentationTests {
         #expect(text.contains("who?") && text.contains("nobody"))
     }
 
+    @Test("a long wait between two captions passes in a few seconds, and ends at the caption")
+    func longWait() throws {
+        let script = """
+            cluster nodes=3 seed=3
+            run until leader
+            say "Before"
+            wait
+            run 20s
+            say "After"
+            """
+        let walkthrough = try Walkthrough(SessionParser().parse(Array(script.utf8)))
+        var model = Model(walkthrough: walkthrough, startsPresentation: true)
+        while said(model) != ["Before"] { model.handle(.pageDown) }
+        model.handle(.pageDown)
+        var frames = 0
+        while model.playback.isPlaying, frames < 1_000 {
+            model.elapse(microseconds: 100_000)
+            frames += 1
+        }
+        #expect(said(model) == ["After"] && frames < 95)
+        #expect(model.history.place == model.lessonState.script?.stops.last?.place)
+    }
+
     @Test("space gives each caption its reading time, and stops at the question")
     func autoplay() throws {
         var model: Model = try modelPresenting(lesson: "split-vote")

@@ -409,7 +409,7 @@ final class EchoingCluster: ClusterBackend, AttachedNodes {
     func copy(shift _: Int) -> any AttachedNodes { self }
     func run(_: ParsedLine, in _: inout SessionRunner, _: Localizer) -> CommandOutcome? { nil }
     func announce(in model: inout Model) -> Bool { false }
-    func takes(_ word: String) -> Bool { false }
+    func check(_ line: String) -> OwnLine? { nil }
     func refusal(ofCommand name: String, _ l10n: Localizer) -> String? { nil }
     func refusal(of action: Action, _ l10n: Localizer) -> String? { nil }
     func step(to target: StepTarget, in model: inout Model) {}

@@ -95,6 +95,7 @@ func (f *function) visit(node ast.Node) bool {
 			f.loop, f.loopSite = n, len(sites)
 		}
 		var variables operands
+		variables.addElement(f, n)
 		variables.add(f, n.Key, "set")
 		variables.add(f, n.Value, "set")
 		f.begin(n.Body.Lbrace, n, variables, facts{})

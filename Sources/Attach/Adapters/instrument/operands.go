@@ -160,6 +160,38 @@ func (list *operands) add(f *function, e ast.Expr, role string) bool {
 	}
 }
 
+// addElement adds the element that an iteration takes from a slice or a map, so that a value can be
+// followed through the loop.
+func (list *operands) addElement(f *function, loop *ast.RangeStmt) {
+	key, hasKey := loop.Key.(*ast.Ident)
+	value, hasValue := loop.Value.(*ast.Ident)
+	if !hasKey || !hasValue || value.Name == "_" || loop.Tok != token.DEFINE {
+		return
+	}
+	// In the body, the loop's variables hide others of the same name.
+	isHidden := false
+	ast.Inspect(loop.X, func(node ast.Node) bool {
+		name, ok := node.(*ast.Ident)
+		isVariable := ok && name.Obj != nil // A field's name has no object.
+		isHidden = isHidden || isVariable && (name.Name == key.Name || name.Name == value.Name)
+		return true
+	})
+	// A bare name may be a function that yields the elements, and can't be indexed.
+	_, isField := loop.X.(*ast.SelectorExpr)
+	if isHidden || !isField || !list.add(f, loop.X, "read") {
+		return
+	}
+	index := key.Name
+	if index == "_" {
+		f.file.insert(key.Pos(), "zzKey")
+		index = "zzKey_"
+	}
+	element := &(*list)[len(*list)-1]
+	element.values = fmt.Sprintf("%s[%s]%s, %[2]s", element.Name, index, element.values[len(element.Name):])
+	element.Name += "[" + key.Name + "]"
+	element.Path += "[%v]"
+}
+
 func isPure(e ast.Expr) bool {
 	switch e := e.(type) {
 	case *ast.Ident, *ast.BasicLit:

@@ -34,7 +34,7 @@ type tracedAnswer struct {
 func TestInstrumentedCodeReportsItsLines(t *testing.T) {
 	program := buildTraced(t)
 	var text string
-	for _, method := range []string{"start", "Writes", "OutOfRange", "Conditions", "Loops", "Goroutines", "Declarations", "Statements"} {
+	for _, method := range []string{"start", "Writes", "OutOfRange", "Conditions", "Loops", "Ranges", "Goroutines", "Declarations", "Statements"} {
 		answer := callMethod(t, program, method, `,"trace":true`)
 		text += "== " + method + "\n"
 		for _, line := range answer.Trace.Lines {

@@ -15,6 +15,20 @@ package enum CommandKind: Hashable, Sendable {
     /// Sets up the session, or manages its branches.
     case session
 
+    /// The kind of a command for attached code, which a recording keeps as text.
+    package init?(attachedKeyword keyword: Substring) {
+        switch keyword {
+        case "crash", "pause", "timeout", "isolate", "partition", "cut", "drop", "hold", "delay":
+            self = .fault
+        case "restart", "resume", "heal", "release": self = .repair
+        case "propose", "burst": self = .proposal
+        case "task", "batch", "compact", "deliver", "duplicate": self = .control
+        case "step", "tick", "run", "elect", "settle", "idle", "recover", "stabilize", "first":
+            self = .time
+        default: return nil
+        }
+    }
+
     /// Whether it acts on the cluster, so that what-if can insert it into the past.
     package var isAction: Bool {
         switch self {

@@ -1,4 +1,3 @@
-import LogChecker
 import LogEvents
 import RaftCore
 

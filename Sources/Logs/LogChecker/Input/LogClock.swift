@@ -6,9 +6,6 @@ struct LogTimeUnit: Sendable {
     var shortestWait: Double?
 
     var isKnown: Bool { declared != nil || shortestWait != nil }
-
-    /// The units that a log may name.
-    static let milliseconds = ["s": 1_000, "ms": 1, "us": 0.001, "ns": 0.000_001]
 }
 
 /// Converts a log's times to microseconds. If the log does not state its unit, the unit is inferred

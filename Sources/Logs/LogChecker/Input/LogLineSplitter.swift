@@ -1,15 +1,7 @@
 /// The lines of a real-world log, which may have any line endings, colors or the encoding of a
 /// Windows shell, and may be cut off mid-line.
 package struct LogLineSplitter {
-    /// One line, without its line ending.
-    struct Line {
-        let number: Int
-        var bytes: ArraySlice<UInt8>
-        /// Whether the file ends in the middle of this line.
-        var isCut = false
-        /// How far ahead the clock of this line's file is.
-        var clockOffset = 0.0
-    }
+    typealias Line = LogLine
 
     /// The byte limit for a line that spans several reads; the rest is dropped.
     private static let lineLimit = 1 << 16

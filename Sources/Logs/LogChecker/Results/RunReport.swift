@@ -73,14 +73,6 @@ package struct RunReport: Sendable {
     package func name(of server: ServerID) -> String { server < names.count ? names[server] : "" }
 }
 
-/// A field of a state with an unknown name, such as `trem=4`.
-package struct UnknownStateField: Hashable, Sendable {
-    package let name: String
-    package let line: Int
-    /// The standard fields that no state had: the name may be a typo for one of them.
-    package let missing: [String]
-}
-
 /// Something that a log omits, so that it was checked only by its effects, or not at all.
 package enum UnloggedData: String, Sendable, CaseIterable {
     case states

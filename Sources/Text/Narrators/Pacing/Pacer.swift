@@ -144,6 +144,8 @@ extension Pacer {
         package let end: VirtualTime
         /// Whether a move at `end` itself has to wait for a rest.
         package let isClockOnly: Bool
+        /// Whether all moves up to `end` are made at once.
+        fileprivate let skipsMoves: Bool
         fileprivate let slowdown: Double
         fileprivate let factor: Double
     }
@@ -168,8 +170,19 @@ extension Pacer {
             end = restsAt
             isClockOnly = true
         }
+        let skip: VirtualTime? = endOfSkip(until: end)
         return Allowance(
-            end: end, isClockOnly: isClockOnly, slowdown: slowdown, factor: tempo.factor)
+            end: skip ?? end, isClockOnly: isClockOnly, skipsMoves: skip != nil,
+            slowdown: slowdown, factor: tempo.factor)
+    }
+
+    /// A long wait has thousands of heartbeats in a frame, which are too many to play one by one.
+    private func endOfSkip(until end: VirtualTime) -> VirtualTime? {
+        let margin: Duration = finder.heartbeatInterval
+        guard let wait = stretch?.endOfWait(at: now), min(wait, end) > now + margin * 10 else {
+            return nil
+        }
+        return min(end, VirtualTime(microseconds: wait.microseconds - margin.microseconds))
     }
 
     /// Follows the move that was allowed, and deducts its real time from the budget.
@@ -198,6 +211,10 @@ extension History {
     /// - Returns: whether it has made a move.
     package mutating func play(_ allowance: Pacer.Allowance) -> Bool {
         let end: VirtualTime = allowance.end
+        if allowance.skipsMoves {
+            advance(to: end)
+            return true
+        }
         if let due = nextMoveTime(), due < end || due == end && !allowance.isClockOnly {
             return stepForward()
         }

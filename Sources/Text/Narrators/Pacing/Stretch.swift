@@ -77,6 +77,12 @@ package struct Stretch: Sendable {
         return end != nil && index < gaps.count ? gaps[index].slowdown : nil
     }
 
+    /// On the way to a caption, the end of the gap that a time is in. Nothing is told before that.
+    func endOfWait(at time: VirtualTime) -> VirtualTime? {
+        let index: Int = gaps.partitioningIndex { $0.end > time }
+        return settings.caption != nil && index < gaps.count ? gaps[index].end : nil
+    }
+
     private mutating func planToMainEvent(in history: History, lasting least: Double) {
         // By then, every message has arrived, and every election timer has run out.
         let options: Options = history.world.options

@@ -1,19 +1,18 @@
-import AttachCore
 import Narrators
 import RaftSim
 
 /// A command for a simulated cluster or for attached code: a key's, a typed one or a past one.
 ///
 /// Attached code has its own language, which overlaps with the script language: `crash n1` is in
-/// both, `elect` only in the former.
+/// both, `elect` only in the former. Only the attached backend parses that language.
 package struct ParsedLine: Hashable, Sendable, CustomStringConvertible {
     /// Its meaning in a script; nil for a blank line or a comment, and if there is a `scriptError`.
     package private(set) var scriptLine: SessionLine?
     private(set) var scriptError: ParseError?
     /// Whether it is a `run until` with `within`.
     package private(set) var namesTimeLimit = false
-    /// Its meaning for attached code; nil in a simulation, and if only scripts have this command.
-    private var attached: ClusterCommand?
+    /// Its words, if it is for attached code; otherwise empty.
+    private var attached: [Substring] = []
     /// The text that it was read from, if any.
     package private(set) var text: String?
 
@@ -31,34 +30,28 @@ package struct ParsedLine: Hashable, Sendable, CustomStringConvertible {
         } catch {
             scriptError = error
         }
-        guard isAttached else { return }
-        var parser = ScheduleParser(text[...], nodeCount: Int(NodeID.max.rawValue))
-        attached = try? parser.command()
+        if isAttached { attached = text.split(whereSeparator: \.isWhitespace) }
     }
 
     package var script: Command? { scriptLine?.command }
-    /// Whether it has a meaning in either language.
-    package var isCommand: Bool { scriptLine != nil || attached != nil }
 
-    /// Nil if the line is not valid.
-    package var kind: CommandKind? { attached?.kind ?? script?.kind }
+    /// Nil if neither language has such a command.
+    package var kind: CommandKind? {
+        attached.first.flatMap(CommandKind.init(attachedKeyword:)) ?? script?.kind
+    }
 
     /// Whether what-if may put it into the past. An invalid line may try: running it gives the
     /// better error message.
-    package var isInsertable: Bool {
-        if case .run = attached { return false }
-        return script?.kind.isAction ?? true
-    }
+    package var isInsertable: Bool { attached.first != "run" && script?.kind.isAction ?? true }
 
     /// Whether it is one `propose`. Several of those in a row are shown as a burst.
     package var isPropose: Bool {
-        if case .propose = attached { return true }
         if case .propose = script { return true }
-        return false
+        return attached.first == "propose"
     }
 
     /// Whether it lets attached code run until any node wins an election.
-    var awaitsElection: Bool { attached == .elect(among: []) }
+    var awaitsElection: Bool { attached == ["elect"] }
 
     /// The key and value, if it proposes a single put.
     package var proposedPut: (key: String, value: String)? {
@@ -66,8 +59,8 @@ package struct ParsedLine: Hashable, Sendable, CustomStringConvertible {
             return (String(decoding: key, as: UTF8.self), value.description)
         }
         // Attached code without a store gets only a label, such as `x=1`.
-        guard case .propose(_, let label?) = attached else { return nil }
-        let parts: [Substring] = label.split { $0 == "=" || $0 == " " }
+        guard attached.first == "propose" else { return nil }
+        let parts: [Substring] = attached.dropFirst(2).flatMap { $0.split(separator: "=") }
         return parts.count >= 2 ? (String(parts[0]), String(parts[1])) : nil
     }
 
@@ -78,23 +71,6 @@ package struct ParsedLine: Hashable, Sendable, CustomStringConvertible {
     package var briefDescription: String {
         guard let script, script.withoutDefaults != script else { return description }
         return script.withoutDefaults.description
-    }
-}
-
-extension ClusterCommand {
-    /// The switch has no `default`, so that a new command doesn't compile until it is classified.
-    fileprivate var kind: CommandKind {
-        switch self {
-        case .crash, .crashBeforeWrite, .pause, .timeout, .isolate, .partition,
-            .link(_, _, isCut: true), .message(.drop, _), .message(.hold, _), .message(.delay, _):
-            .fault
-        case .restart, .resume, .heal, .link(_, _, isCut: false), .message(.release, _): .repair
-        case .propose, .burst: .proposal
-        case .task, .batch, .compact, .message(.deliver, _), .message(.duplicate, _): .control
-        case .step, .tick, .tickUntilSent, .run, .elect, .settle, .idle, .recover, .stabilize,
-            .partial:
-            .time
-        }
     }
 }
 

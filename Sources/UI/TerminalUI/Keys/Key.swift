@@ -157,3 +157,8 @@ extension Key {
         return table
     }()
 }
+
+extension Key {
+    /// The terminal draws its next frame in full, whatever else the user has bound to this key.
+    package static var repaint: Key { .control("l") }
+}

@@ -40,7 +40,8 @@ package struct KeyDecoder: Sendable {
         if continuesFlushed(Array(new), isSoon: isSoon) { bytes = flushed }
         flushed = []
         if bytes.isEmpty, pasteSearched == nil, let text = KeyDecoder.burst(new) {
-            return burst = text
+            burst = text
+            return
         }
         bytes += new
     }
@@ -65,10 +66,14 @@ package struct KeyDecoder: Sendable {
         }
     }
 
-    /// The bytes as text if there are at least five, with a space and no control characters but
-    /// line breaks. Otherwise nil: a person may have typed them.
+    /// The bytes as text if there are at least five, with no control characters but line breaks,
+    /// and with a space or, as in Chinese, wide text before a line break. Otherwise nil: a person may
+    /// have typed them.
     private static func burst(_ bytes: some Collection<UInt8>) -> String? {
-        guard bytes.count >= 5, bytes.contains(UInt8(ascii: " ")),
+        let hasWideLine: Bool = zip(bytes, bytes.dropFirst()).contains {
+            $0 >= 0x80 && ($1 == 10 || $1 == 13)
+        }
+        guard bytes.count >= 5, bytes.contains(UInt8(ascii: " ")) || hasWideLine,
             bytes.allSatisfy({ $0 >= 0x20 && $0 != 0x7F || $0 == 10 || $0 == 13 })
         else { return nil }
         return text(ofPaste: Array(bytes)[...])

@@ -28,7 +28,7 @@ enum GuessedCommand {
             }
             guard !all.isEmpty else { return nil }
             self = .lines(possible.isEmpty ? [all[0]] : possible)
-        case let word? where model.backend.takes(word): return nil
+        case _ where model.backend.check(line) != nil: return nil
         case "set" where words.count == 3 && !line.contains("="):
             self = .lines(["set \(words[1])=\(words[2])"])
         case "reset", "new", "nodes", "clear":
@@ -61,10 +61,8 @@ enum GuessedCommand {
 }
 
 extension Model {
-    /// - Returns: false if there is nothing to guess.
-    mutating func performGuess(_ line: ParsedLine) -> Bool {
-        switch GuessedCommand(line, in: self) {
-        case nil: return false
+    mutating func perform(_ guess: GuessedCommand) {
+        switch guess {
         case .advice(let text): showNotice(text)
         case .lines(let lines):
             let start: Player.Checkpoint = player.checkpoint
@@ -74,6 +72,5 @@ extension Model {
                 showNotice(l10n.withDisplayNames(lines.joined(separator: ", ")))
             }
         }
-        return true
     }
 }

@@ -35,7 +35,7 @@ package struct LessonState: Sendable {
     var catalog = LessonCatalog()
     /// The name of the open lesson; nil outside a lesson, and for scripts that are not built in.
     package var lessonName: String?
-    /// The absolute path of a script that is not built in.
+    /// The absolute path of a script that is not built in, or a story's path.
     package var scriptPath: String?
     /// The model that was set aside when a lesson was opened; empty outside a lesson. (An array,
     /// because a struct cannot contain itself.)

@@ -23,12 +23,7 @@ extension LinearFormatter {
     // MARK: The program
 
     func notice(_ notice: Notice) -> String {
-        // A parse error begins with its column and a colon.
-        let digits = notice.text.prefix { $0.isWholeNumber }
-        let hasColumn = !digits.isEmpty && notice.text.dropFirst(digits.count).hasPrefix(": ")
-        return line(
-            notice.isError ? .error : .done,
-            hasColumn ? say("linear.column", ["text": notice.text]) : notice.text)
+        line(notice.isError ? .error : .done, notice.text)
     }
 
     func page(_ page: TextPage) -> [String] {

@@ -51,8 +51,8 @@ struct LinearHelp: Localizing {
         guard let reply = model.preferences.reply, reply.isAnswer else {
             return page.isEmpty ? keys(filter: question) : page
         }
-        return HelpFormatter(l10n).lines(of: page.isEmpty ? reply : reply.withoutProgram).map {
-            line in
+        let shown: HelpReply = page.isEmpty ? reply : reply.withoutProgram
+        return HelpReplyFormatter(l10n).lines(of: shown).map { line in
             switch line {
             case .title(let text), .text(let text), .pasted(let text), .heading(let text): text
             case .cause(let number, let text): "\(number). \(text)"

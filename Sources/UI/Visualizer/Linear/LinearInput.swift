@@ -1,6 +1,6 @@
 import Localization
-import RaftSim
 import Narrators
+import RaftSim
 import TerminalUI
 
 /// What a typed line means.
@@ -33,9 +33,12 @@ enum LinearInput {
         {
             return .query(query, ["\(node)"])
         }
-        let isCommand =
-            (try? SessionParser().parseLine(text)) != nil || model.backend.takes(first)
-        if isCommand || PromptQuery.screenQuery(named: first) != nil { return .command(text) }
+        switch TypedLine(text, in: model) {
+        case .command, .query: return .command(text)
+        // The backend's error says more than a suggestion would.
+        case _ where model.backend.check(text) != nil: return .command(text)
+        case .blank, .step, .quit, .help, .guess, .invalid: break
+        }
         if let last = words.last, let node = model.world.nodeID(named: last), words.count > 1,
             let action = action(named: words.dropLast().joined(separator: " ").lowercased())
         {

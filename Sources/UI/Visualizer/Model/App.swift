@@ -58,6 +58,7 @@ package struct App<Screen: Terminal> {
         record()
         draw()
         var pending: Key?
+        var hasJustActed = false
         while !model.hasQuit {
             if model.backend.catchUp(&model) {
                 noticeTimer.follow(&model, now: clock())
@@ -68,14 +69,20 @@ package struct App<Screen: Terminal> {
                 pending.take() ?? longTask.takeKey()
                 ?? terminal.nextKey(timeout: timeout(since: last))
             longTask.reset(afterKey: key != nil)
-            let start = TableAnimation.Start(place: model.history.place, time: model.world.now)
             let now = clock()
+            // While a key repeats, there is no frame without one, so time has to pass before it.
+            if key != nil, hasJustActed {
+                model.elapse(microseconds: now - last)
+                last = now
+            }
+            let start = TableAnimation.Start(place: model.history.place, time: model.world.now)
             // A key acts on the picture that the user has seen, and its effect is the next frame.
             let wasPlaying: Bool = model.playback.isPlaying
             if let key { handle(key) }
             let isUndisturbed: Bool =
                 wasPlaying && model.history.place == start.place && !model.hasQuit
             if isUndisturbed { model.elapse(microseconds: now - last) }
+            hasJustActed = wasPlaying && key != nil && !isUndisturbed
             // The time that a key's work has taken is not played.
             last = isUndisturbed || key == nil ? now : clock()
             pollWatchedLog()
@@ -83,14 +90,7 @@ package struct App<Screen: Terminal> {
             model.scanBranch()
             noticeTimer.follow(&model, now: now)
             if model.wantsSuspend { suspend() }
-            if let guest = model.guest.take() {
-                var problem: String?
-                terminal.lend { problem = guest.run() }
-                if let problem { model.showError(problem) }
-                noticeTimer.follow(&model, now: clock())
-                longTask.reset(afterKey: true)
-                if terminal.size != model.size { model.handle(.resize(terminal.size)) }
-            }
+            lendTerminal()
             switchMouse()
             record()
             if key != nil, !longTask.hasInput { pending = animate(from: start) }
@@ -99,6 +99,17 @@ package struct App<Screen: Terminal> {
             draw()
         }
         record()
+    }
+
+    /// Runs another program, such as an editor, if the model has asked for that.
+    private mutating func lendTerminal() {
+        guard let guest = model.guest.take() else { return }
+        var problem: String?
+        terminal.lend { problem = guest.run() }
+        if let problem { model.showError(problem) }
+        noticeTimer.follow(&model, now: clock())
+        longTask.reset(afterKey: true)
+        if terminal.size != model.size { model.handle(.resize(terminal.size)) }
     }
 
     /// The maximum number of keys that are handled before a frame is drawn.

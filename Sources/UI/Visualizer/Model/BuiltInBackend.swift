@@ -29,7 +29,7 @@ struct BuiltInBackend: ClusterBackend {
 
     var nodes: (any AttachedNodes)? { nil }
     var isBuilding: Bool { false }
-    func takes(_ word: String) -> Bool { false }
+    func check(_ line: String) -> OwnLine? { nil }
     func refusal(ofCommand name: String, _ l10n: Localizer) -> String? { nil }
     func perform(_ line: String, in model: inout Model) -> Bool { false }
     func announce(in model: inout Model) -> Bool { false }

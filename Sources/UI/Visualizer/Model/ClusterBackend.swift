@@ -2,12 +2,15 @@ import Debugger
 import Narrators
 import RaftSim
 
+/// What a backend finds in a line that begins with one of its own commands.
+package enum OwnLine: Sendable { case valid, mistyped }
+
 /// Connects the screen to whatever runs the cluster. Only the main loop calls it.
 package protocol ClusterBackend: Sendable {
     /// The user's own code, if that is what runs.
     var nodes: (any AttachedNodes)? { get }
-    /// Whether a line that begins with this word is for the cluster itself.
-    func takes(_ word: String) -> Bool
+    /// Reads a line in the backend's own language; nil if its first word is not from that.
+    func check(_ line: String) -> OwnLine?
     /// Why the nodes cannot do what this script command or action asks for; nil if they can.
     func refusal(ofCommand name: String, _ l10n: Localizer) -> String?
     func refusal(of action: Action, _ l10n: Localizer) -> String?

@@ -11,9 +11,8 @@ extension Model {
         let text = prompt.field.text
         switch prompt.kind {
         case .command:
-            let line: String = withBareNames(l10n.withNodeIDs(text))
-            acceptLines(line)
-            if prompt.keepsTypo, input.hasError, input.prompt == nil, isMistyped(line) {
+            let isMistyped: Bool = acceptLines(withBareNames(l10n.withNodeIDs(text)))
+            if prompt.keepsTypo, isMistyped, input.prompt == nil {
                 var kept: Prompt = prompt
                 kept.isRejected = true
                 open(kept)
@@ -41,18 +40,6 @@ extension Model {
             perform(.partition([NodeSetReference(side), NodeSetReference(rest)]))
         }
         synchronize()
-    }
-
-    /// Whether a line that has failed is wrong in itself, rather than just not possible now.
-    private func isMistyped(_ typed: String) -> Bool {
-        let line: Substring = typed.drop { $0 == ":" || $0 == " " }
-        let words: [String] = line.split(separator: " ").map(String.init)
-        guard let word = words.first, Int(word) == nil else { return false }
-        if let query = PromptQuery.screenQuery(named: word) {
-            // A query's other errors are answers, such as that a node is still the leader.
-            return words.count > 1 && input.notice?.text.containsSubstring(query.usage) == true
-        }
-        return !parse(String(line)).isCommand && (words.count > 1 || !backend.takes(word))
     }
 
     /// Reads `x=1`, as a log cell shows it, as `put x 1`.
@@ -83,51 +70,59 @@ extension Model {
 
     /// Runs the lines of a paste in order. It stops at the first line that fails, and puts
     /// that line and the remaining ones back into the prompt.
-    mutating func acceptLines(_ text: String) {
+    /// - Returns: whether a line was mistyped.
+    @discardableResult
+    mutating func acceptLines(_ text: String) -> Bool {
         var rest = text.split(separator: "\n").map(String.init)[...]
         while let line = rest.first {
-            acceptCommand(line)
+            let isMistyped: Bool = acceptCommand(line)
             guard !input.hasError else {
-                guard text.containsSubstring("\n") else { return }
-                return open(Prompt(.command, text: rest.joined(separator: "\n")))
+                if text.containsSubstring("\n") {
+                    open(Prompt(.command, text: rest.joined(separator: "\n")))
+                }
+                return isMistyped
             }
             rest = rest.dropFirst()
             if hasQuit || input.overlay != nil || input.prompt != nil { break }
         }
-        guard !rest.isEmpty, !hasQuit, input.prompt == nil else { return }
-        // A line opened a page: the remaining lines wait in the prompt while the user reads it.
-        open(Prompt(.command, text: rest.joined(separator: "\n")))
+        // If a line has opened a page, the others wait in the prompt while the user reads it.
+        if !rest.isEmpty, !hasQuit, input.prompt == nil {
+            open(Prompt(.command, text: rest.joined(separator: "\n")))
+        }
+        return false
     }
 
     /// Runs one typed line; extra leading colons are skipped, as in vi.
-    mutating func acceptCommand(_ typed: String) {
+    /// - Returns: whether it has failed because it is wrong in itself, rather than just not possible
+    ///   now.
+    @discardableResult
+    mutating func acceptCommand(_ typed: String) -> Bool {
         let text = String(typed.drop { $0 == ":" || $0 == " " })
-        let word = text.split(separator: " ").first.map(String.init) ?? ""
-        guard !word.isEmpty else { return }
-        input.remember(text)
-        if let step = Int(word), text == word, step >= 0 {
-            _ = goToStep(step)
-            return
+        if !text.isEmpty { input.remember(text) }
+        switch TypedLine(text, in: self) {
+        case .blank: break
+        case .step(let step): _ = goToStep(step)
+        case .quit: hasQuit = true
+        case .help(let subject): showHelp(about: subject)
+        case .query(let query, let arguments):
+            // A query's other errors are answers, such as that a node is still the leader.
+            guard query.show?(&self, arguments) == false else { break }
+            let example = l10n.withDisplayNames(query.example)
+            showNotice(
+                l10n.say("notice.expectedUsage", ["usage": query.usage, "example": example]),
+                of: text, isError: true)
+            return !arguments.words.isEmpty
+        case .command(let line):
+            if text.hasPrefix("run") || text.hasPrefix("step") { playback.isPlaying = false }
+            performTyped(line)
+        case .guess(let guess):
+            perform(guess)
+            return input.hasError
+        case .invalid(let line):
+            performTyped(line)
+            return input.hasError
         }
-        let arguments = text.split(separator: " ").dropFirst().map(String.init)
-        if let query = PromptQuery.screenQuery(named: word) {
-            if query.show?(&self, (arguments, text)) == false {
-                let example = l10n.withDisplayNames(query.example)
-                showNotice(
-                    l10n.say("notice.expectedUsage", ["usage": query.usage, "example": example]),
-                    of: text, isError: true)
-            }
-            return
-        }
-        switch word {
-        case "q", "quit": hasQuit = true
-        case "help": showHelp(about: arguments.joined(separator: " "))
-        default:
-            playback.isPlaying =
-                playback.isPlaying && !word.hasPrefix("run") && !word.hasPrefix("step")
-            let line = parse(text)
-            if !performGuess(line) { performTyped(line) }
-        }
+        return false
     }
 
     // MARK: Script commands

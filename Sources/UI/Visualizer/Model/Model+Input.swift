@@ -10,6 +10,7 @@ extension Model {
         case .resize(let new): size = new
         case .background(let kind): apply(ThemePicker.follow(background: kind, in: self))
         case .endOfInput: hasQuit = true
+        case .repaint where preferences.keyMap.action(of: key) == nil: break
         // Outside a prompt, this is more likely escape and another key in quick succession.
         case .alt where input.prompt == nil && key.afterEscape != nil:
             handle(.escape)
@@ -82,6 +83,14 @@ extension Model {
         return layout?.bottom.contains(event.point) == true
     }
 
+    /// Whether a text is a sentence, rather than the keys and commands of a program that types.
+    private static func isProse(_ text: String) -> Bool {
+        let words: [Substring] = text.split(whereSeparator: \.isWhitespace)
+        let isWord: (Substring) -> Bool = { Set($0.filter(\.isLetter)).count > 1 }
+        let opensPrompt: Bool = words.contains { $0.dropLast().contains(":") }
+        return text.first?.isLetter == true && words.count(where: isWord) >= 3 && !opensPrompt
+    }
+
     /// Treats a burst as a paste if all its lines look like commands. Otherwise each character is a
     /// key press, as when a program types.
     private func keys(inBurst text: String) -> [Key] {
@@ -89,12 +98,11 @@ extension Model {
         guard !searches.isRunning else { return [.paste(text)] }
         let lines = text.split(separator: "\n")
         // A terminal without bracketed paste sends a paragraph like this.
-        if input.prompt?.isInCaption == true, lines.count > 1,
-            lines[1].contains(" ") || lines[1].hasSuffix("."),
-            !lines[1].hasPrefix(":")
-        {
+        let hasMoreCommands: Bool = lines.dropFirst().contains { $0.hasPrefix(":") }
+        if input.prompt?.isInCaption == true, lines.count > 1, !hasMoreCommands {
             return [.paste(text)]
         }
+        if input.prompt == nil, input.overlay == nil, Self.isProse(text) { return [.paste(text)] }
         let answersPrompt = input.prompt != nil && lines.count <= 1
         if lines.allSatisfy(Prompt.looksLikeCommand), !answersPrompt { return [.paste(text)] }
         return text.map { $0 == "\n" ? .enter : .character($0) }

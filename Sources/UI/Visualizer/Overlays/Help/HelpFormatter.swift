@@ -1,54 +1,12 @@
-import HelpSearch
 import Localization
 import Narrators
 import RaftSim
 
-/// Formats the help on commands, conditions and options, and the replies to questions.
+/// Formats the help on commands, conditions and options.
 package struct HelpFormatter: Localizing {
     package let l10n: Localizer
 
     package init(_ l10n: Localizer) { self.l10n = l10n }
-
-    /// A reply line by line, the shortest and most useful first.
-    package func lines(of reply: HelpReply) -> [HelpReplyLine] {
-        let lines = reply.parts.enumerated().flatMap { number, part -> [HelpReplyLine] in
-            switch part {
-            case .answer(let text, let pasted, let rows):
-                return [.text(namingKeys(in: text))] + pasted.map(HelpReplyLine.pasted)
-                    + (rows.isEmpty ? [] : [.heading(say("reply.see"))])
-                    + rows.map(HelpReplyLine.row)
-            case .explained(let entry, let rows):
-                let isTest = entry.kind == .test
-                let causes = entry.causes.enumerated().map { HelpReplyLine.cause($0 + 1, $1) }
-                return [.title(entry.title), .text(namingKeys(in: entry.meaning))]
-                    + entry.lines.map(HelpReplyLine.pasted)
-                    + (causes.isEmpty ? [] : [.heading(say("reply.causes"))] + causes)
-                    + (rows.isEmpty
-                        ? [] : [.heading(isTest ? say("reply.play") : say("reply.see"))])
-                    + rows.map(HelpReplyLine.row)
-            case .related(let entries):
-                return [.title(say("reply.related"))]
-                    + entries.flatMap { entry -> [HelpReplyLine] in
-                        let text = namingKeys(in: entry.meaning)
-                        return [
-                            .heading(entry.title),
-                            .row(HelpReply.Row(command: "", summary: text)),
-                        ] + entry.lines.map(HelpReplyLine.pasted)
-                    }
-            case .nothing(let rows):
-                return [.title(say("cli.help.unknown")), .heading(say("cli.help.near"))]
-                    + rows.map(HelpReplyLine.row)
-            case .lessons(let rows):
-                return [.title(say("reply.lessons"))] + rows.map(HelpReplyLine.row)
-            case .program(let rows):
-                // The title separates these rows from the explanations above them.
-                let needsTitle = number > 0 && !reply.parts[number - 1].isProgram
-                return (needsTitle ? [.title(say("reply.program"))] : [])
-                    + rows.map(HelpReplyLine.row)
-            }
-        }
-        return reply.isDoubtful ? [.title(say("reply.doubt"))] + lines : lines
-    }
 
     /// One sentence on what a command does.
     package func help(_ row: CommandRow) -> String { say(.member(row.name, of: "command")) }
@@ -121,7 +79,4 @@ package struct HelpFormatter: Localizing {
         case .type(let line), .run(let line): ":\(line)"
         }
     }
-
-    /// Replaces the bracketed keys in a text with their names in the user's key map.
-    private func namingKeys(in text: String) -> String { Tour.replacingKeys(text) { l10n.key($0) } }
 }

@@ -4,12 +4,9 @@ import Narrators
 /// The help's reply to a question: first the explanation, then where to see it happen.
 package struct HelpReply: Sendable {
     package enum Part: Hashable, Sendable {
-        /// A short answer, lines to type, and the lessons that show it.
-        case answer(String, lines: [String], [Row])
-        /// A message, a symptom or a test: what it means, its causes, and the lessons that show it.
+        /// An answer, a message, a symptom or a test: what it means, its causes, and the lessons
+        /// that show it.
         case explained(HelpEntry, [Row])
-        /// Other related answers, without their lessons.
-        case related([HelpEntry])
         /// Lessons by themselves.
         case lessons([Row])
         /// Pages, rules, bugs, commands, options and keys.
@@ -52,12 +49,12 @@ package struct HelpReply: Sendable {
     /// - Parameter text: a question, a word, a message or a piece of a log.
     package init(to text: String, from index: HelpIndex) {
         let (direct, ranked) = index.search(text)
-        parts = direct.enumerated().map { HelpReply.part(lookedUp: $1, isFirst: $0 == 0, index) }
+        parts = direct.map { HelpReply.part(lookedUp: $0, index) }
         isDoubtful = direct.isEmpty && ranked.first?.answers(text) == false
         parts +=
             direct.isEmpty
             ? HelpReply.parts(ranked, index)
-            : ranked.prefix(2).map { HelpReply.part($0.entry, isAsked: false, index) }
+            : ranked.prefix(2).map { HelpReply.part($0.entry, index) }
         parts = Self.adding(lessonsAbout: text, to: parts, index)
         isAnswer = !parts.isEmpty
         guard !isAnswer else { return }
@@ -85,8 +82,6 @@ package struct HelpReply: Sendable {
         }
         let first: [Part] =
             switch parts.first {
-            case .answer(let text, let lines, let rows) where isSpecific || !rows.isEmpty:
-                [.answer(text, lines: lines, merged(rows))]
             case .explained(let entry, let rows) where isSpecific || !rows.isEmpty:
                 [.explained(entry, merged(rows))]
             case .lessons(let rows): [.lessons(merged(rows))]
@@ -101,10 +96,8 @@ package struct HelpReply: Sendable {
     }
 
     /// A command or an option that was looked up is shown as an example, ready to type.
-    private static func part(lookedUp entry: HelpEntry, isFirst: Bool, _ index: HelpIndex) -> Part {
-        guard entry.kind != .use, let example = entry.lines.first else {
-            return part(entry, isAsked: isFirst, index)
-        }
+    private static func part(lookedUp entry: HelpEntry, _ index: HelpIndex) -> Part {
+        guard entry.kind != .use, let example = entry.lines.first else { return part(entry, index) }
         let offer = Offer.type(String(example.dropFirst()))
         return .program([Row(command: example, summary: entry.meaning, offer: offer)])
     }
@@ -115,7 +108,7 @@ package struct HelpReply: Sendable {
         guard let first = found.first else { return [] }
         // A question such as how to quit needs only the key.
         let isAll = first.isClose && [.use, .key].contains(first.entry.kind)
-        if isAll, first.entry.places.isEmpty { return [part(first.entry, isAsked: true, index)] }
+        if isAll, first.entry.places.isEmpty { return [part(first.entry, index)] }
         let near = found.dropFirst().filter { $0.score >= first.score * 0.15 }
         // A close match (`isClose`) is followed only by answers and entries of its own kind.
         let others = near.filter { $0.score >= first.score * (first.isClose ? 0.6 : 0.2) }
@@ -125,30 +118,23 @@ package struct HelpReply: Sendable {
             }
         let primary = [first.entry] + others.prefix(2)
         let related = Array(others.dropFirst(2).filter { $0.kind == .answer }.prefix(3))
-        let isAsked = first.isClose || first.entry.kind == .use
-        var parts = primary.enumerated().map { part($1, isAsked: $0 == 0 && isAsked, index) }
+        var parts = primary.map { part($0, index) }
         let shown = Set(primary.flatMap(\.places).map(\.lesson))
         let lessons = near.map(\.entry).filter { $0.kind == .lesson && !shown.contains($0.name) }
             .flatMap(\.places).prefix(4).map { row($0, index) }
         let program = near.map(\.entry).filter { !$0.kind.isProse && $0.kind != .symbol }
             .prefix(4).map(row)
-        if !related.isEmpty { parts.append(.related(related)) }
+        parts += related.map { .explained($0, []) }
         if !lessons.isEmpty { parts.append(.lessons(lessons)) }
         if !program.isEmpty { parts.append(.program(program)) }
         return parts
     }
 
-    /// An answer is shown under its own question unless the user asked just that: a bare "No" to a
-    /// different question would mislead.
-    private static func part(_ entry: HelpEntry, isAsked: Bool, _ index: HelpIndex) -> Part {
+    private static func part(_ entry: HelpEntry, _ index: HelpIndex) -> Part {
         let rows = entry.places.map { row($0, index) }
         return switch entry.kind {
-        case .answer where isAsked, .use where isAsked,
-            .lesson where !entry.meaning.isEmpty:
-            .answer(entry.meaning, lines: entry.lines, rows)
-        case .lesson: .lessons(rows)
-        case .symbol: .answer("\(entry.name): \(entry.meaning)", lines: [], [])
-        case .answer, .use, .trouble, .test: .explained(entry, rows)
+        case .lesson where entry.meaning.isEmpty: .lessons(rows)
+        case .answer, .use, .lesson, .symbol, .trouble, .test: .explained(entry, rows)
         case .page, .rule, .bug, .command, .option, .key: .program([row(entry)])
         }
     }
@@ -194,7 +180,7 @@ package struct HelpReply: Sendable {
 
 /// A line of a reply, not yet wrapped.
 package enum HelpReplyLine: Hashable, Sendable {
-    /// A message, a symptom or a test.
+    /// A question, a message, a symptom or a test.
     case title(String)
     case text(String)
     /// Text to be pasted, which must not be wrapped.
@@ -236,11 +222,11 @@ extension HelpReply {
     /// The offer of the first search result; nil if there is nothing to do.
     var offer: Offer? {
         switch parts.first {
-        case .answer(let text, let lines, let rows):
-            rows.first?.offer ?? Tour.actions(in: text).first.map(Offer.act)
-                ?? lines.first { $0.hasPrefix(":") }.map { .type(String($0.dropFirst())) }
-        case .explained(_, let rows), .lessons(let rows), .program(let rows): rows.first?.offer
-        case .related, .nothing, nil: nil
+        case .explained(let entry, let rows):
+            rows.first?.offer ?? Tour.actions(in: entry.meaning).first.map(Offer.act)
+                ?? entry.lines.first { $0.hasPrefix(":") }.map { .type(String($0.dropFirst())) }
+        case .lessons(let rows), .program(let rows): rows.first?.offer
+        case .nothing, nil: nil
         }
     }
 }

@@ -116,7 +116,7 @@ struct HelpView: ScrollingPage, ModelLocalizing {
         let isQuestion = filter.containsSubstring(" ")
         var result: [StyledLine] = []
         if let reply = model.preferences.reply, reply.isAnswer || isQuestion {
-            result = HelpFormatter(l10n).lines(of: isQuestion ? reply : reply.withoutProgram)
+            result = HelpReplyFormatter(l10n).lines(of: isQuestion ? reply : reply.withoutProgram)
                 .flatMap { lines(of: $0, columns: columns) }
         }
         // One or two letters are an unfinished word or a key, so they get no reference page.

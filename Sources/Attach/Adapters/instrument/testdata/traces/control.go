@@ -35,6 +35,17 @@ outer:
 	return
 }
 
+// An iteration reads an element of the field, also if the loop has shortened the field meanwhile.
+func (rf *Raft) Ranges() (sum int) {
+	whole := rf.match
+	for _, match := range rf.match {
+		sum += match
+		rf.match = rf.match[:1]
+	}
+	rf.match = whole
+	return
+}
+
 // One statement starts a goroutine and waits for it, so the lines have only one possible order.
 func (rf *Raft) Goroutines() {
 	done := make(chan int)

@@ -138,7 +138,10 @@ package struct IncidentScreen: Localizing {
     }
 
     private mutating func go(toMark index: Int) {
-        guard marks.indices.contains(index) else { return notice = say("incident.screen.noMark") }
+        guard marks.indices.contains(index) else {
+            notice = say("incident.screen.noMark")
+            return
+        }
         let (story, target) = (incident.events, marks[index])
         let exact = story.firstIndex {
             $0.kind == target.cause.kind && $0.location == target.cause.location

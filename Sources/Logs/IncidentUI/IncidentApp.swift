@@ -73,7 +73,8 @@ package struct IncidentApp<Host: IncidentHost> {
     private mutating func openSimulation() {
         settings.follow(screen)
         guard let model = settings.lesson else {
-            return screen.notice = screen.say("forecast.lesson.none")
+            screen.notice = screen.say("forecast.lesson.none")
+            return
         }
         host.open(model, isRecorded: true, on: &terminal)
     }

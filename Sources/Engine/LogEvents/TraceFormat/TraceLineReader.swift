@@ -15,7 +15,7 @@ package struct TraceLineReader: Sendable {
     package mutating func read(_ text: String, number: Int) -> ObservedLine {
         let bytes = Array(text.utf8)[...]
         let fields = LineFields(bytes)
-        let (meaning, eventTime) = read(fields, LogLineSplitter.Line(number: number, bytes: bytes))
+        let (meaning, eventTime) = read(fields, LogLine(number: number, bytes: bytes))
         let logged = eventTime ?? fields.leadingTime
         return ObservedLine(
             number: number, time: logged.flatMap { Int(exactly: ($0 * 1_000).rounded()) } ?? 0,
@@ -25,7 +25,7 @@ package struct TraceLineReader: Sendable {
 
     /// - Returns: what a line says, and the time of its event.
     private mutating func read(
-        _ fields: LineFields, _ line: LogLineSplitter.Line
+        _ fields: LineFields, _ line: LogLine
     ) -> (ObservedLine.Meaning, Double?) {
         guard fields.count > 0 else { return (.note, nil) }
         if let breach = breach(fields) { return (.breach(breach), nil) }
@@ -47,5 +47,16 @@ package struct TraceLineReader: Sendable {
         return ObservedLine.Breach(
             server: names.names.firstIndex(of: name), rule: rule, isDoubtful: !isSure,
             message: fields.text(from: 4))
+    }
+}
+
+extension ObservedEvent {
+    /// The name of the command in the event's entry: the text after `cmd=`.
+    package func command(in text: ArraySlice<UInt8>) -> String? {
+        switch kind {
+        case .applied, .started: break
+        default: return nil
+        }
+        return text.split(separator: 0x20).first { $0.begins(with: "cmd=") }?.dropFirst(4).string
     }
 }

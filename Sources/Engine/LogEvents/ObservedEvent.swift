@@ -50,6 +50,9 @@ package struct ClusterLimits: Hashable, Sendable {
     /// The milliseconds in one unit of the log's times.
     package var unit: Double?
 
+    /// The units that a log may name.
+    package static let millisecondsByUnit = ["s": 1_000, "ms": 1, "us": 0.001, "ns": 0.000_001]
+
     package init() {}
 
     /// These limits, or the earlier ones where those are looser: messages that were sent under the

@@ -5,6 +5,8 @@ package struct ServerNames: Sendable {
     /// Servers by number (6 for `S6`), which is how most logs refer to them.
     private var numbered: [ServerID?] = []
 
+    package init() {}
+
     /// The names that trace lines use for these servers. They are kept if all look like `S0`;
     /// otherwise the servers become `S1`, `S2` and so on.
     package static func inTrace(_ names: [String]) -> [String] {
@@ -32,10 +34,12 @@ package struct ServerNames: Sendable {
 }
 
 /// An optional value for each server, looked up without hashing.
-struct ByServer<Value> {
-    private var values: [Value?] = []
+package struct ByServer<Value> {
+    @usableFromInline var values: [Value?] = []
 
-    subscript(_ server: ServerID) -> Value? {
+    @inlinable package init() {}
+
+    @inlinable package subscript(_ server: ServerID) -> Value? {
         get { server < values.count ? values[server] : nil }
         set {
             while values.count <= server { values.append(nil) }

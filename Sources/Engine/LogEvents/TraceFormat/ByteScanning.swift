@@ -1,15 +1,16 @@
-/// Parsing and searching in the bytes of a line.
+/// Parsing and searching in the bytes of a line. The log checker calls these for every field, so
+/// they can be inlined across modules.
 extension ArraySlice<UInt8> {
     /// The bytes decoded as UTF-8.
-    var string: String { String(decoding: self, as: UTF8.self) }
+    @inlinable package var string: String { String(decoding: self, as: UTF8.self) }
 
     /// The FNV-1a hash of the bytes.
-    var hash: UInt64 {
+    @inlinable package var hash: UInt64 {
         reduce(14_695_981_039_346_656_037) { ($0 ^ UInt64($1)) &* 1_099_511_628_211 }
     }
 
     /// The bytes as a whole number; nil if they contain anything but digits.
-    var number: Int? {
+    @inlinable package var number: Int? {
         guard !isEmpty, count < 16 else { return nil }
         var number = 0
         for byte in self {
@@ -20,7 +21,7 @@ extension ArraySlice<UInt8> {
     }
 
     /// A number that may have a sign and a fraction.
-    var decimal: Double? {
+    @inlinable package var decimal: Double? {
         if let plain = plainDecimal { return plain }
         guard let first, first == 0x2D || first == 0x2E || first.isDigit,
             count < 32
@@ -29,7 +30,7 @@ extension ArraySlice<UInt8> {
     }
 
     /// Parses plain digits with at most one decimal point, if they are few enough to be exact.
-    private var plainDecimal: Double? {
+    @usableFromInline var plainDecimal: Double? {
         guard count < 17 else { return nil }
         var (digits, scale, point) = (0, 1, endIndex)
         for index in indices {
@@ -49,27 +50,30 @@ extension ArraySlice<UInt8> {
     }
 
     /// The bytes before and after the first occurrence of `separator`.
-    @inline(__always) func splitOnce(at separator: UInt8) -> (ArraySlice<UInt8>, ArraySlice<UInt8>)?
-    {
+    @inlinable @inline(__always) package func splitOnce(at separator: UInt8) -> (
+        ArraySlice<UInt8>, ArraySlice<UInt8>
+    )? {
         guard let index = firstIndex(of: separator) else { return nil }
         return (self[..<index], self[(index + 1)...])
     }
 
-    func begins(with text: StaticString) -> Bool {
+    @inlinable package func begins(with text: StaticString) -> Bool {
         count >= text.utf8CodeUnitCount && text.withUTF8Buffer { starts(with: $0) }
     }
 
-    func containsText(_ text: StaticString) -> Bool { index(past: text) != nil }
+    @inlinable package func containsText(_ text: StaticString) -> Bool { index(past: text) != nil }
 
     /// The index just after the first occurrence of `text`.
-    func index(past text: StaticString) -> Int? {
+    @inlinable package func index(past text: StaticString) -> Int? {
         text.withUTF8Buffer { needle in
             firstIndex(of: needle, from: startIndex).map { $0 + needle.count }
         }
     }
 
     /// The index of the first occurrence of `needle` at or after `start`.
-    @inline(__always) func firstIndex(of needle: some Collection<UInt8>, from start: Int) -> Int? {
+    @inlinable @inline(__always) package func firstIndex(
+        of needle: some Collection<UInt8>, from start: Int
+    ) -> Int? {
         guard let first = needle.first, start + needle.count <= endIndex else { return nil }
         var index = start
         while let found = self[index...].firstIndex(of: first), found + needle.count <= endIndex {
@@ -81,19 +85,23 @@ extension ArraySlice<UInt8> {
 }
 
 extension UInt8 {
-    var isDigit: Bool { self >= 0x30 && self <= 0x39 }
-    var isHexadecimal: Bool { isDigit || self | 0x20 >= 0x61 && self | 0x20 <= 0x66 }
+    @inlinable package var isDigit: Bool { self >= 0x30 && self <= 0x39 }
+    @inlinable package var isHexadecimal: Bool {
+        isDigit || self | 0x20 >= 0x61 && self | 0x20 <= 0x66
+    }
 }
 
 /// The key of a literal word: up to eight bytes packed into one number at compile time, so that
 /// words can be compared in one step.
-@inline(__always) func key(_ word: StaticString) -> UInt64 {
+@inlinable @inline(__always) package func key(_ word: StaticString) -> UInt64 {
     var key: UInt64 = 0
     for index in 0..<word.utf8CodeUnitCount { key = key << 8 | UInt64(word.utf8Start[index]) }
     return key
 }
 
-func keys(_ words: StaticString...) -> [UInt64] { words.map(key) }
+@inlinable package func keys(_ words: StaticString...) -> [UInt64] { words.map(key) }
 
 /// The key of a word that is not a literal.
-func key(of word: String) -> UInt64 { word.utf8.reduce(0) { $0 << 8 | UInt64($1) } }
+@inlinable package func key(of word: String) -> UInt64 {
+    word.utf8.reduce(0) { $0 << 8 | UInt64($1) }
+}

@@ -98,15 +98,6 @@ struct TraceFormatter {
 }
 
 extension ObservedEvent {
-    /// The name of the command in the event's entry: the text after `cmd=`.
-    func command(in text: ArraySlice<UInt8>) -> String? {
-        switch kind {
-        case .applied, .started: break
-        default: return nil
-        }
-        return text.split(separator: 0x20).first { $0.begins(with: "cmd=") }?.dropFirst(4).string
-    }
-
     /// The same event with its servers renumbered.
     /// - Parameter ids: the new number of each server; nil for one that is left out.
     func renumbered(_ ids: [ServerID?]) -> ObservedEvent {

@@ -1,7 +1,7 @@
 /// Reads the lines of our own trace: `008259 STAT S1 role=F term=5 vote=3 log=10:4..14`.
 ///
 /// A field that cannot be read counts as unknown. So does a line that another was printed into.
-struct TraceReader {
+package struct TraceReader {
     /// The log of each server as it was last written: most lines repeat it.
     private var logs = ByServer<(text: ArraySlice<UInt8>, log: TermLog)>()
     /// The last member list that was parsed, with its text.
@@ -10,13 +10,15 @@ struct TraceReader {
     /// A bit for each standard field (role, term, …) that any state line has had.
     private var seenFields = 0
     /// Whether the last line said that a server begins with an empty disk.
-    private(set) var isNewServer = false
+    package private(set) var isNewServer = false
     /// Tells torn lines from whole ones.
-    var tornLines = TornLineDetector()
+    package var tornLines = TornLineDetector()
+
+    package init() {}
 
     /// The event in a trace line; nil if it is not a trace line or cannot be read.
-    mutating func read(
-        _ fields: LineFields, _ line: LogLineSplitter.Line, _ names: inout ServerNames
+    package mutating func read(
+        _ fields: LineFields, _ line: LogLine, _ names: inout ServerNames
     ) -> ObservedEvent? {
         tornLines.isTorn = false
         guard let (verbIndex, isDouble) = TraceReader.verb(in: fields) else { return nil }
@@ -58,7 +60,7 @@ struct TraceReader {
     }
 
     /// A line's verb and time; nil if it is not a trace line, or is two lines mixed together.
-    static func head(of fields: LineFields) -> (verb: UInt64, time: Double?)? {
+    package static func head(of fields: LineFields) -> (verb: UInt64, time: Double?)? {
         guard let (index, isDouble) = verb(in: fields), !isDouble else { return nil }
         return (fields.word(index), index > 0 ? fields[index - 1].decimal : nil)
     }
@@ -124,7 +126,7 @@ struct TraceReader {
     }
 
     /// The first unknown field since the last call, and the standard fields that no state had.
-    mutating func takeUnknownField() -> UnknownStateField? {
+    package mutating func takeUnknownField() -> UnknownStateField? {
         defer { (unknownField, seenFields) = (nil, 0) }
         guard let unknownField else { return nil }
         let missing = TraceKeyword.standardFields.filter {
@@ -213,7 +215,7 @@ struct TraceReader {
     }
 
     /// `13/5`: index and term.
-    static func position(_ text: ArraySlice<UInt8>) -> LoggedPosition? {
+    package static func position(_ text: ArraySlice<UInt8>) -> LoggedPosition? {
         guard let (index, term) = text.splitOnce(at: UInt8(ascii: "/")) else {
             return text.number.map { LoggedPosition(index: $0, term: nil) }
         }
@@ -311,7 +313,7 @@ struct TraceReader {
     }
 
     /// The second event of a line such as `CLUSTER n=3 unit=s`.
-    func limitsBesideSize(_ fields: LineFields, of event: ObservedEvent) -> ObservedEvent? {
+    package func limitsBesideSize(_ fields: LineFields, of event: ObservedEvent) -> ObservedEvent? {
         guard case .cluster = event.kind else { return nil }
         return TraceReader.limits(fields, fields.indices).map {
             ObservedEvent(server: event.server, location: event.location, kind: $0)
@@ -324,7 +326,9 @@ struct TraceReader {
         limits.window = field(TraceKeyword.window)?.number
         limits.quorumTimeout = field(TraceKeyword.quorum)?.number
         limits.changesMembersOnApply = field(TraceKeyword.members)?.begins(with: "applied") == true
-        limits.unit = field(TraceKeyword.unit).flatMap { LogTimeUnit.milliseconds[$0.string] }
+        limits.unit = field(TraceKeyword.unit).flatMap {
+            ClusterLimits.millisecondsByUnit[$0.string]
+        }
         return limits == ClusterLimits() ? nil : .limits(limits)
     }
 
@@ -367,4 +371,12 @@ struct TraceReader {
 
 extension ArraySlice<UInt8> {
     fileprivate var meansNo: Bool { number == 0 || begins(with: "f") }
+}
+
+/// A field of a state with an unknown name, such as `trem=4`.
+package struct UnknownStateField: Hashable, Sendable {
+    package let name: String
+    package let line: Int
+    /// The standard fields that no state had: the name may be a typo for one of them.
+    package let missing: [String]
 }

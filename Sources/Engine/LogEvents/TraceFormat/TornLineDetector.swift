@@ -2,9 +2,9 @@
 ///
 /// The last value of a cut line may lack its last digits, so it counts as unknown whenever the
 /// earlier lines make that likely.
-struct TornLineDetector: Sendable {
+package struct TornLineDetector: Sendable {
     /// Whether the last line was torn.
-    var isTorn = false
+    package var isTorn = false
     /// How many digits the last time had.
     var timeLength = 0
     /// The standard fields that each server's last complete state had, as a bit mask.
@@ -67,7 +67,7 @@ struct TornLineDetector: Sendable {
     }
 
     /// Splits two lines that were printed without a line break between them.
-    func split(_ fields: LineFields) -> (ArraySlice<UInt8>, ArraySlice<UInt8>)? {
+    package func split(_ fields: LineFields) -> (ArraySlice<UInt8>, ArraySlice<UInt8>)? {
         let verbs = fields.indices.dropLast().filter {
             fields.range($0).count < 8
                 && TraceKeyword.begins(fields.word($0), before: fields[$0 + 1])
@@ -83,7 +83,7 @@ struct TornLineDetector: Sendable {
 
 extension LineFields {
     /// Whether this line may be the wrapped rest of the previous one: it begins inside a state.
-    var isRestOfTrace: Bool {
+    package var isRestOfTrace: Bool {
         guard count > 0 else { return false }
         return count == 1 && self[0].number != nil
             || value(count - 1) != nil && indices.dropFirst().allSatisfy { value($0) != nil }

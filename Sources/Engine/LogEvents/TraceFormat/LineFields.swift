@@ -1,23 +1,23 @@
 /// The space-separated fields of a line, without copying any of them.
-struct LineFields {
+package struct LineFields {
     /// One field: `term=5` or a single word.
-    private struct Part {
-        var range: Range<Int>
+    @usableFromInline struct Part {
+        @usableFromInline var range: Range<Int>
         /// The position of its first equals sign.
-        var equalsIndex: Int?
+        @usableFromInline var equalsIndex: Int?
         /// The key of the text before the equals sign, or of the whole part if it has none.
-        var key: UInt64
+        @usableFromInline var key: UInt64
     }
 
-    private(set) var bytes: ArraySlice<UInt8> = []
-    private var parts: [Part] = []
+    package private(set) var bytes: ArraySlice<UInt8> = []
+    @usableFromInline private(set) var parts: [Part] = []
 
-    init() {}
+    package init() {}
 
-    init(_ bytes: ArraySlice<UInt8>) { read(bytes) }
+    package init(_ bytes: ArraySlice<UInt8>) { read(bytes) }
 
     /// Splits another line into its fields.
-    mutating func read(_ bytes: ArraySlice<UInt8>) {
+    package mutating func read(_ bytes: ArraySlice<UInt8>) {
         self.bytes = bytes
         parts.removeAll(keepingCapacity: true)
         parts.reserveCapacity(14)
@@ -44,35 +44,39 @@ struct LineFields {
         }
     }
 
-    var count: Int { parts.count }
+    @inlinable package var count: Int { parts.count }
 
-    var indices: Range<Int> { parts.indices }
+    @inlinable package var indices: Range<Int> { parts.indices }
 
     // Inlined, like other accessors called per field, to avoid reference counting on the line.
-    @inline(__always) subscript(_ index: Int) -> ArraySlice<UInt8> { bytes[parts[index].range] }
+    @inlinable @inline(__always) package subscript(_ index: Int) -> ArraySlice<UInt8> {
+        bytes[parts[index].range]
+    }
 
-    func range(_ index: Int) -> Range<Int> { parts[index].range }
+    @inlinable package func range(_ index: Int) -> Range<Int> { parts[index].range }
 
     /// The key of a single word; 0 for `term=5`.
-    func word(_ index: Int) -> UInt64 { parts[index].equalsIndex == nil ? parts[index].key : 0 }
+    @inlinable package func word(_ index: Int) -> UInt64 {
+        parts[index].equalsIndex == nil ? parts[index].key : 0
+    }
 
     /// The key of the name in `term=5`.
-    func key(_ index: Int) -> UInt64 { parts[index].key }
+    @inlinable package func key(_ index: Int) -> UInt64 { parts[index].key }
 
     /// The first field, if it is a number.
-    var leadingTime: Double? { count > 0 ? self[0].decimal : nil }
+    package var leadingTime: Double? { count > 0 ? self[0].decimal : nil }
 
     /// Drops the last field, which may be cut off.
-    mutating func removeLast() { if !parts.isEmpty { parts.removeLast() } }
+    package mutating func removeLast() { if !parts.isEmpty { parts.removeLast() } }
 
     /// The name in `term=5`; empty for a single word.
-    func name(_ index: Int) -> ArraySlice<UInt8> {
+    package func name(_ index: Int) -> ArraySlice<UInt8> {
         let part = parts[index]
         return bytes[part.range.lowerBound..<(part.equalsIndex ?? part.range.lowerBound)]
     }
 
     /// The value in `term=5`, without a trailing comma or semicolon; nil for a single word.
-    @inline(__always) func value(_ index: Int) -> ArraySlice<UInt8>? {
+    @inlinable @inline(__always) package func value(_ index: Int) -> ArraySlice<UInt8>? {
         let part = parts[index]
         guard let equals = part.equalsIndex else { return nil }
         let value = bytes[(equals + 1)..<part.range.upperBound]
@@ -81,11 +85,11 @@ struct LineFields {
     }
 
     /// The value of the last field in `range` whose name has this key.
-    func value(named key: UInt64, in range: Range<Int>) -> ArraySlice<UInt8>? {
+    package func value(named key: UInt64, in range: Range<Int>) -> ArraySlice<UInt8>? {
         range.last { parts[$0].key == key && parts[$0].equalsIndex != nil }.flatMap(value)
     }
 
-    func text(from index: Int) -> String {
+    package func text(from index: Int) -> String {
         guard index < count else { return "" }
         return bytes[parts[index].range.lowerBound...].string
     }

@@ -1,0 +1,47 @@
+import Debugger
+
+/// What a line at the prompt is. It is resolved once, and then run.
+enum TypedLine {
+    case blank
+    /// A step's number, to go there.
+    case step(Int)
+    case quit
+    case help(about: String)
+    case query(PromptQuery, PromptQuery.Arguments)
+    /// A command of the script language, or of the backend's own.
+    case command(ParsedLine)
+    case guess(GuessedCommand)
+    /// Running it reports what is wrong. A caption without quotes is in no language either.
+    case invalid(ParsedLine)
+
+    /// - Parameter text: without leading colons.
+    init(_ text: String, in model: Model) {
+        let words: [String] = text.split(separator: " ").map(String.init)
+        guard let word = words.first else {
+            self = .blank
+            return
+        }
+        let arguments = Array(words.dropFirst())
+        if let step = Int(text), step >= 0 {
+            self = .step(step)
+        } else if let query = PromptQuery.screenQuery(named: word) {
+            self = .query(query, (arguments, text))
+        } else if word == "q" || word == "quit" {
+            self = .quit
+        } else if word == "help" {
+            self = .help(about: arguments.joined(separator: " "))
+        } else {
+            self.init(model.parse(text), in: model)
+        }
+    }
+
+    private init(_ line: ParsedLine, in model: Model) {
+        if let guess = GuessedCommand(line, in: model) {
+            self = .guess(guess)
+        } else if line.scriptLine != nil || model.backend.check(line.description) == .valid {
+            self = .command(line)
+        } else {
+            self = .invalid(line)
+        }
+    }
+}
