@@ -21,6 +21,8 @@ struct EverySourceTests {
             "applied 1 on n1 n2", "no value x", "value x == 1 on n1", "no violation",
             "sent MsgVote", "n1.role == leader", "n3.role == down", "n2.vote == n1",
             "n2.lead == n1", "n3.alive == yes", "leader.commit == 1", "not n2.commit == 0",
+            "n1.term == n2.term", "n1.commit > n3.commit", "n1.vote != n2.vote",
+            "n1.role == n2.role", "sent MsgVote from n1 to n2", "sent MsgVote from n2",
             "leader or no value x", "no leader and no value x",
         ]
 
@@ -51,7 +53,7 @@ struct EverySourceTests {
         for text in Self.conditions {
             let condition = try SessionParser.condition(in: text[...])
             let truth = cluster.truth.holds(condition, since: SentCounts())
-            let answer = model.world.answer(condition, since: SentCounts())
+            let answer = model.world.answer(condition, since: ConditionBaseline())
             #expect(answer == (isRefused(text, by: source) ? nil : truth), "\(text)")
             model.clearNotice()
             model.perform("expect \(text)")
@@ -78,7 +80,7 @@ struct EverySourceTests {
         let world = try KnownCluster.model(of: lines.joined(separator: "\n")).world
         for text in ["log n1 == log n2", "agree"] {
             let condition = try SessionParser.condition(in: text[...])
-            #expect(world.answer(condition, since: SentCounts()) == (second == "x=1"))
+            #expect(world.answer(condition, since: ConditionBaseline()) == (second == "x=1"))
         }
     }
 

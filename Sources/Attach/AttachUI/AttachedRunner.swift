@@ -139,6 +139,32 @@ final class AttachedRunner: AttachedNodes, @unchecked Sendable {
         .milliseconds(driver.greeting.tick * AttachedCluster.patience)
     }
 
+    /// - Returns: nil if the time is up, or the code has stopped, before the condition holds.
+    private func run(
+        _ session: inout SessionRunner, until condition: Condition, by end: VirtualTime,
+        isTickByTick: Bool
+    ) -> ConditionStop? {
+        guard var origin = session.history?.moves,
+            var baseline = session.history.map({ ConditionBaseline(for: condition, in: $0.world) })
+        else { return nil }
+        // Command files rely on a plain `sent` counting from the start of the command.
+        let countsFromStart = condition.parts.contains {
+            if case .sent = $0 { true } else { false }
+        }
+        var isStopped = false
+        while session.history?.world.holds(condition, since: baseline) == false {
+            if let history = session.history {
+                origin = history.moves
+                if !countsFromStart { baseline.move(to: history.world) }
+            }
+            guard !isStopped, session.history?.world.now ?? end < end,
+                move(&session, until: isTickByTick ? end : nil)
+            else { return nil }
+            isStopped = session.hasStoppingFinding
+        }
+        return session.history?.stop(at: condition, since: origin)
+    }
+
     private func pass(
         _ command: Command, isTickByTick: Bool, in session: inout SessionRunner, _ l10n: Localizer
     ) -> CommandOutcome {
@@ -161,12 +187,10 @@ final class AttachedRunner: AttachedNodes, @unchecked Sendable {
                 return .failed(message: ErrorFormatter(l10n).message(refusal))
             }
             let span: Duration = min(limit, Command.patience)
-            let sent = world.network.sentByKind
             end = world.now + span
-            while !session.holds(condition, since: sent), session.history?.world.now ?? end < end,
-                move(&session, until: isTickByTick ? end : nil), !session.hasStoppingFinding
-            {}
-            if session.holds(condition, since: sent) { return .advanced(until: condition) }
+            if let stop = run(&session, until: condition, by: end, isTickByTick: isTickByTick) {
+                return .advanced(until: stop)
+            }
             let message = l10n.say("notice.notWithin", ["condition": condition, "span": span])
             return session.hasStoppingFinding ? .advanced(until: nil) : .failed(message: message)
         case .step(let count, .tick):

@@ -6,7 +6,11 @@ import Visualizer
 /// Moving forward: through the steps that a branch already has, and then through new ones.
 extension AttachedSession {
     package func run(until condition: Condition, in model: inout Model) {
-        model.perform(.runUntil(condition, within: Command.patience))
+        // `run until` would not move while one side of an `or` still holds from the last stop.
+        let now = ConditionBaseline(for: condition, in: model.world)
+        let open: [Condition] = condition.alternatives.filter { !model.world.holds($0, since: now) }
+        let awaited: Condition = open.count > 1 ? .or(open) : open.first ?? condition
+        model.perform(.runUntil(awaited, within: Command.patience))
     }
 
     package func endOfForecast(in world: Simulation, _ l10n: Localizer) -> String? {

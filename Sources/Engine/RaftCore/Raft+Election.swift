@@ -37,7 +37,7 @@ extension Raft {
             {
                 leaderTimerFired()
             }
-        } else if electionElapsed >= electionTimeout {
+        } else if electionElapsed >= electionTimeout, !options.holdsElectionTimer {
             electionTimerFired()
         } else if isResending {
             resendVoteRequestsIfDue()
@@ -94,7 +94,14 @@ extension Raft {
     // MARK: Starting an election
 
     /// Starts an election now, as if the election timer had fired. Has no effect on a leader.
-    public mutating func campaign() { campaign(reason: .campaignOrdered) }
+    public mutating func campaign() {
+        // This call stands in for the held timer, which a pre-vote would otherwise leave run out.
+        if options.holdsElectionTimer, campaignRefusal == nil {
+            electionElapsed = 0
+            causes.timer = causes.present
+        }
+        campaign(reason: .campaignOrdered)
+    }
 
     /// Why `campaign` would not start an election now; nil if it would.
     package var campaignRefusal: CampaignRefusal? {
@@ -176,7 +183,9 @@ extension Raft {
 
     /// Whether this candidate will resend its request before its election times out.
     package var willResend: Bool {
-        isResending && isPromotable && electionElapsed + timers.ticksUntilResend < electionTimeout
+        guard isResending, isPromotable else { return false }
+        return options.holdsElectionTimer
+            || electionElapsed + timers.ticksUntilResend < electionTimeout
     }
 
     /// Retries the requests that have had no reply (§5.1).

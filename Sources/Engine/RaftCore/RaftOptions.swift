@@ -31,6 +31,9 @@ public struct RaftOptions: Hashable, Sendable {
     package var isSticky = false
     /// Whether a candidate resends unanswered vote requests at the heartbeat interval (§5.1).
     package var resendsVotes = false
+    /// Whether an election timer that has run out waits for `campaign`. It keeps counting, so a
+    /// lease ends as usual.
+    @usableFromInline package var holdsElectionTimer = false
     /// The maximum number of writes in progress. Above 1, the node keeps running during a write, as
     /// with etcd's asynchronous storage writes.
     public var writes = 1

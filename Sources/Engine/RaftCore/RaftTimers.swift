@@ -40,7 +40,7 @@
     @usableFromInline var ticksUntilAction: Int {
         guard role == .leader else {
             guard isPromotable else { return .max }
-            let left = max(1, electionTimeout - electionElapsed)
+            let left = options.holdsElectionTimer ? .max : max(1, electionTimeout - electionElapsed)
             return isResending ? min(left, ticksUntilResend) : left
         }
         let beat = options.heartbeatTicks - heartbeatElapsed

@@ -120,7 +120,8 @@ struct LiveCluster {
         guard let history = runner.history else { return }
         for (index, goal) in goals.enumerated()
         where !goal.isReached && goal.nextMove <= history.moves {
-            goals[index].nextMove = history.moves + 1
+            // What a move has done shows only against the cluster before it.
+            goals[index].nextMove = history.moves + (goal.condition.asksAboutMove ? 0 : 1)
             let branch = history.current
             guard
                 let move = history.firstMove(

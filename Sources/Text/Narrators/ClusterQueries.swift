@@ -21,14 +21,29 @@ extension Simulation {
             }.map(\.from))
     }
 
-    /// The nodes whose election timers expire next; several in case of a tie.
+    /// The nodes whose election timers expire next; several in case of a tie. Nil if timeouts are
+    /// manual.
     package var nextTimeout: (nodes: [NodeID], left: Duration)? {
+        guard options.timeouts == .auto else { return nil }
         let timers: [(node: NodeID, left: Duration)] = nodes.compactMap { node in
             guard let timer = timer(of: node.id), timer.kind == .election else { return nil }
             return (node.id, timer.left)
         }
         guard let least = timers.map(\.left).min() else { return nil }
         return (timers.filter { $0.left == least }.map(\.node), least)
+    }
+
+    /// Whether manual timeouts are all that keeps some voter from starting an election: no
+    /// heartbeats reset its timer.
+    package var awaitsManualTimeout: Bool {
+        guard options.timeouts == .manual else { return false }
+        let sender: NodeID? = currentLeader.flatMap { runningNodes.contains($0) ? $0 : nil }
+        return runningNodes.contains { id in
+            guard timer(of: id)?.isManual == true else { return false }
+            guard let sender else { return true }
+            let isAhead: Bool = state(of: id).term ?? 0 > state(of: sender).term ?? 0
+            return network[sender, id].isCut || isAhead
+        }
     }
 
     /// Whether a node may time out before those in `nextTimeout`. A voter shows no timer while it

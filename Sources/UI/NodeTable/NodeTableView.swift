@@ -88,7 +88,7 @@ package struct NodeTableView {
         for (id, band) in layout.nodes where side.contains(id) {
             let frame: SnapshotFrame? = band.isTall ? snapshotFrame(of: scene[id], in: band) : nil
             start = max(start, frame?.columns.upperBound ?? 0)
-            hasTimers = hasTimers || scene[id].timer?.isElection == true
+            hasTimers = hasTimers || scene[id].timer?.startsElection == true
         }
         let areFollowers: Bool = !side.contains { scene[$0].leadsOrCampaigns }
         sides[index].place(in: span(start, right), hasTimers: hasTimers && areFollowers)

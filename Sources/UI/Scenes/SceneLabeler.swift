@@ -114,6 +114,10 @@ package struct SceneLabeler: Localizing {
     }
 
     private func label(of timer: SceneTimer) -> SceneLabel {
+        guard !timer.isManual else {
+            let left: String = say("manual.timerLeft", ["left": timer.text(l10n)])
+            return SceneLabel(text: timer.isWaiting ? say("manual.waits") : left, kind: .plain)
+        }
         let text = say(
             timer.isElection ? "page.timeoutIn" : "grid.heartbeatIn", ["left": timer.text(l10n)])
         return SceneLabel(text: text, kind: timer.isFirst ? .strong : .plain)

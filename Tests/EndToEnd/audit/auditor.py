@@ -9,6 +9,7 @@ from .catalog import Catalog
 from .closeup import look_closely
 from .episodes import play
 from .history import History
+from .player import ManualPlayer
 from .predicates import judge
 from .program import Program
 from .report import Report, Statement
@@ -21,6 +22,8 @@ from .walkthrough import walk_through
 
 # It shares no factor with the numbers of rule sets and settings, so that every pair of them meets.
 SEEDS_PER_CLOSEUP = 5
+# This one shares none with the number of rule sets.
+SEEDS_PER_MANUAL_SESSION = 3
 
 
 def audit(executable: Path, seeds: Iterable[int]) -> Report:
@@ -45,6 +48,8 @@ def _sessions(program: Program, seed: int) -> Iterator[Session]:
     yield walk_through(program, seed)
     if seed % SEEDS_PER_CLOSEUP == 0:
         yield look_closely(program, seed)
+    if seed % SEEDS_PER_MANUAL_SESSION == 0:
+        yield play(program, seed, ManualPlayer)
 
 
 def audit_session(program: Program, catalog: Catalog, session: Session, report: Report) -> None:

@@ -16,10 +16,10 @@ EPISODES_PER_SESSION = 4
 ACTIONS_PER_EPISODE = 3
 
 
-def play(program: Program, seed: int) -> Session:
+def play(program: Program, seed: int, player_type: type[Player] = Player) -> Session:
     session = Session(seed)
     with program.start("run", "--json", "--disk", "-") as process:
-        player = Player(process, session)
+        player = player_type(process, session)
         player.do(_cluster_command(seed, player.dice))
         if player.chance(0.3):
             player.do("timers align")

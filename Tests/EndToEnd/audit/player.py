@@ -1,6 +1,7 @@
 """The single actions of a user who experiments with a cluster."""
 
 import random
+import re
 import subprocess
 from collections.abc import Iterable
 
@@ -151,3 +152,33 @@ class Player(Recorder):
         ]
         weights, actions = zip(*choices)
         self.dice.choices(actions, weights)[0]()
+
+
+class ManualPlayer(Player):
+    """Plays with manual timeouts, and so has to start the elections too."""
+
+    # A shorter wait is meant to end in the middle of something.
+    LEAST_WAIT_MS = 60
+
+    def do(self, command: str, may_fail: bool = False) -> None:
+        if command.startswith("cluster"):
+            command += " timeouts=manual"
+        elif wait := re.fullmatch(r"run (\d+)ms", command):
+            if int(wait[1]) >= self.LEAST_WAIT_MS:
+                self._replace_missing_leader()
+        super().do(command, may_fail)
+
+    def _replace_missing_leader(self) -> None:
+        now = self.now
+        if not now.running or now.leader and len(now.reachable(now.leader.id)) > len(now.nodes) / 2:
+            return
+        if self.chance(0.5):
+            super().do(f"run {self.dice.choice([40, 200, 320])}ms")
+            self.highlight(self.pick(now.running))
+        if self.chance(0.1):
+            super().do("set timeouts=auto")
+            super().do("run 200ms")
+            super().do("set timeouts=manual")
+        nodes = [self.now.nodes[id] for id in sorted(now.running)]
+        best = max(nodes, key=lambda node: (not node.is_leader, node.last.term, node.last.index))
+        super().do(f"campaign n{best.id if self.chance(0.8) else self.pick(now.running)}")

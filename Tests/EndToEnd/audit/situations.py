@@ -56,6 +56,10 @@ def duplicate_request(truth: Truth) -> bool:
     return bool(truth.past("requestSkipped"))
 
 
+def no_leader_under_manual_timeouts(truth: Truth) -> bool:
+    return truth.has_manual_timeouts and truth.leader is None
+
+
 SITUATIONS = {
     recognize.__name__.replace("_", " "): recognize
     for recognize in (
@@ -71,5 +75,6 @@ SITUATIONS = {
         joint_consensus,
         candidate_with_another_configuration,
         duplicate_request,
+        no_leader_under_manual_timeouts,
     )
 }

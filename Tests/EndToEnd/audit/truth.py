@@ -140,7 +140,7 @@ class Truth:
         later = self.history.session.moments[self.now.number + 1 :]
         for event in (event for moment in later for event in moment.events):
             id, kind = event.get("node"), event["kind"]
-            if not undisturbed or kind == "timersAligned":
+            if not undisturbed or kind in ("timersAligned", "optionsChanged"):
                 break
             if kind == "electionTimedOut" and id in undisturbed:
                 # A node that was writing notices the timeout only when it has finished.
@@ -149,6 +149,12 @@ class Truth:
             if kind in TIMER_EVENTS:
                 undisturbed.discard(id)
         return expiries
+
+    @property
+    def has_manual_timeouts(self) -> bool:
+        moments = self.history.session.moments[: self.now.number + 1]
+        settings = [moment.command for moment in moments if "timeouts=" in moment.command]
+        return bool(settings) and "timeouts=manual" in settings[-1]
 
     @property
     def first_to_time_out(self) -> set[int]:

@@ -116,6 +116,7 @@ extension GroundTruth {
                 && (campaigns[0].isPreVote || Set(campaigns.map(\.term)).count == 1)
         case .nobodyElectable: return nobodyIsElectable
         case .leaderless: return !hasLeader
+        case .manualTimeouts: return !hasLeader && world.options.timeouts == .manual
         case .nextTimeout(let first): return !hasLeader && NodeSet(first) == firstTimers
         }
     }

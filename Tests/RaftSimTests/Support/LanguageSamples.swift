@@ -217,6 +217,7 @@ struct LanguageSamples {
         case .speed: .speed(pick([.auto, .times(1 + number(999)), .fraction(2 + number(998))]))
         case .detail: .detail(pick(Detail.allCases))
         case .words: .words(pick(Wording.allCases))
+        case .timeouts: .timeouts(pick(TimeoutMode.allCases))
         }
     }
 
@@ -230,8 +231,20 @@ struct LanguageSamples {
     }
 
     private mutating func simpleCondition() -> Condition {
-        switch number(16) {
+        switch number(20) {
         case 0: .leader
+        case 17: .changes(FieldReference(node(), pick(FieldName.allCases)))
+        case 18:
+            .fields(
+                FieldReference(node(), pick([.term, .match])), pick(Comparison.allCases),
+                FieldReference(node(), pick([.last, .next])))
+        case 19:
+            .progress(node(), pick(ProgressField.allCases), pick(Comparison.allCases), number(99))
+        case 20:
+            flip()
+                ? .sentBetween(pick(MessageKind.allCases), from: node(), to: nil)
+                : .sentBetween(
+                    pick(MessageKind.allCases), from: flip() ? .leader : nil, to: .node(nodeID()))
         case 16:
             .count(pick(CountWord.allCases), pick(Comparison.allCases), number(99))
         case 1: .leaderIs(pick(Equality.allCases), nodeID())

@@ -34,6 +34,28 @@ struct FuzzTests {
         #expect(outcome.steps > 100, "too little happened")
     }
 
+    @Test(
+        "with manual timeouts, the invariants hold and no timer starts an election",
+        arguments: RuleSet.allCases, sample(1, of: 1...12))
+    func manualTimeouts(_ rules: RuleSet, _ seed: UInt64) {
+        let outcome = FuzzCase(seed: seed, members: true, rules: rules, timeouts: .manual).run()
+        #expect(outcome.failure == nil)
+        var world = Simulation(outcome.setup)
+        var timeouts = 0
+        for entry in outcome.plan {
+            var events: [Event] = []
+            while world.steps < entry.step, world.step(into: &events) {}
+            if world.options.timeouts == .manual {
+                timeouts += events.count {
+                    if case .timer(.electionTimedOut) = $0.kind { true } else { false }
+                }
+            }
+            _ = world.apply(entry.input, into: &events)
+        }
+        #expect(timeouts == 0)
+        #expect(outcome.script.contains("timeouts=manual") && outcome.script.contains("campaign"))
+    }
+
     @Test("staying leaderless is not a failure when nodes disagree about the configuration")
     func leaderless() {
         let outcome = FuzzCase(seed: 1_957, members: true).run()

@@ -60,9 +60,8 @@ public struct ConditionRow: Sendable {
         ConditionRow(
             "log", "log NODE ==|!= log NODE",
             example: "log n1 == log n2", parse: log),
-        ConditionRow("sent", "sent MESSAGE", example: "sent MsgSnap") { reader throws(ParseError) in
-            .sent(try reader.messageKind())
-        },
+        ConditionRow(
+            "sent", "sent MESSAGE [from NODE] [to NODE]", example: "sent MsgSnap", parse: sent),
         ConditionRow(
             "violation", "violation", example: "violation"
         ) { _ throws(ParseError) in .violation },
@@ -107,6 +106,20 @@ public struct ConditionRow: Sendable {
         }
         let equal = Condition.logsEqual(one, try reader.node())
         return equality == .equal ? equal : .not(equal)
+    }
+
+    private static func sent(_ reader: inout TokenReader) throws(ParseError) -> Condition {
+        let kind = try reader.messageKind()
+        var (from, to): (NodeReference?, NodeReference?) = (nil, nil)
+        // The ends may come in either order.
+        while from == nil && reader.bareWord == "from" || to == nil && reader.bareWord == "to" {
+            let isSender: Bool = reader.bareWord == "from"
+            reader.skip()
+            let start = reader
+            if isSender { from = try reader.node() } else { to = try reader.node() }
+            guard from != to else { throw start.fail(.bothEnds, expected: .a(.twoNodes)) }
+        }
+        return from == nil && to == nil ? .sent(kind) : .sentBetween(kind, from: from, to: to)
     }
 
     /// The words that can follow `no`.

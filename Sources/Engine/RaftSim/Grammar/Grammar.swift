@@ -49,7 +49,7 @@ public enum Grammar {
     /// Words that are in no table, for fuzzing the language: node fields, symbols and keywords.
     package static var otherWords: [String] {
         TokenReader.fields.map { "n1.\($0)" } + PunctuationToken.allCases.map({ $0.rawValue })
-            + Quoting.keywords
+            + Quoting.keywords + ["changes"]
     }
 }
 

@@ -38,6 +38,51 @@ public indirect enum Condition: Hashable, Sendable {
     case and([Condition])
     /// At least one of two or more conditions holds.
     case or([Condition])
+    /// The field has another value than before this step or, for `expect`, than at the last mark.
+    case changes(FieldReference)
+    /// Compares two fields of one kind; false if either has no value. Only numbers have an order.
+    case fields(FieldReference, Comparison, FieldReference)
+    /// Compares the leader's matchIndex or nextIndex for a node; false if there is no leader.
+    case progress(NodeReference, ProgressField, Comparison, Int)
+    /// Like `sent`, for one sender, one receiver, or both. Nil stands for any node.
+    case sentBetween(MessageKind, from: NodeReference?, to: NodeReference?)
+
+    /// The simple conditions that `and`, `or` and `not` combine.
+    package var parts: [Condition] {
+        switch self {
+        case .not(let inner): inner.parts
+        case .and(let all), .or(let all): all.flatMap { $0.parts }
+        default: [self]
+        }
+    }
+
+    /// The conditions of which any one is enough.
+    package var alternatives: [Condition] {
+        if case .or(let all) = self { all.flatMap { $0.alternatives } } else { [self] }
+    }
+
+    /// The fields of which it asks whether they change.
+    var watchedFields: [FieldReference] {
+        switch self {
+        case .changes(let field): [field]
+        case .not(let inner): inner.watchedFields
+        case .and(let all), .or(let all): all.flatMap { $0.watchedFields }
+        default: []
+        }
+    }
+
+    /// Whether a part of it asks what a move has done, rather than what the state is.
+    package var asksAboutMove: Bool { parts.contains { $0.needsMove } }
+
+    /// Whether it can hold only because of what a move has done, and so holds anew each time.
+    var needsMove: Bool {
+        switch self {
+        case .changes, .sent, .sentBetween: true
+        case .and(let all): all.contains { $0.needsMove }
+        case .or(let all): all.allSatisfy { $0.needsMove }
+        default: false
+        }
+    }
 
     /// Whether the condition mentions `violation`, so that it may be waiting for one.
     var asksForViolation: Bool {
@@ -160,6 +205,13 @@ extension Condition: CustomStringConvertible {
         case .noValue(let key, let nodes): "no value \(Quoting.word(key)) on \(nodes)"
         case .logsEqual(let one, let other): "log \(one) == log \(other)"
         case .sent(let kind): "sent \(kind.word)"
+        case .sentBetween(let kind, let from, let to):
+            "sent \(kind.word)" + (from.map { " from \($0)" } ?? "")
+                + (to.map { " to \($0)" } ?? "")
+        case .changes(let field): "\(field) changes"
+        case .fields(let one, let comparison, let other): "\(one) \(comparison.rawValue) \(other)"
+        case .progress(let node, let field, let comparison, let number):
+            "\(node).\(field.rawValue) \(comparison.rawValue) \(number)"
         case .violation: "violation"
         case .not(.leader): "no leader"
         case .not(.violation): "no violation"

@@ -45,7 +45,7 @@ extension OptionKind {
         case .share: .a(.share)
         case .start: .a(.start)
         case .speed: .a(.speed)
-        case .flag, .reads, .machine, .engine, .detail, .words: .either(words)
+        case .flag, .reads, .machine, .engine, .detail, .words, .timeouts: .either(words)
         }
     }
 
@@ -82,6 +82,7 @@ extension OptionKind {
         case .speed: Speed(text).map { .speed($0) }
         case .detail: Detail(rawValue: String(text)).map { .detail($0) }
         case .words: Wording(rawValue: String(text)).map { .words($0) }
+        case .timeouts: TimeoutMode(rawValue: String(text)).map { .timeouts($0) }
         }
     }
 

@@ -43,33 +43,62 @@ extension TokenReader {
             among: ConditionRow.table.map({ $0.name }) + ["not"])
     }
 
-    /// Parses what follows `n2.`: a field, a comparison and the value to compare with.
+    /// Parses what follows `n2.`: a field, and then `changes`, or a comparison with a value or with
+    /// another field.
     private mutating func fieldCondition(
-        _ node: NodeReference, _ field: SourceWord
+        _ node: NodeReference, _ word: SourceWord
     ) throws(ParseError) -> Condition {
-        let name = String(field.text)
+        let field = FieldReference(node, try TokenReader.fieldName(word))
+        if take("changes") { return .changes(field) }
+        let comparison = try comparison(for: field.name)
+        if let other = try otherField(of: field.name.kind) {
+            return .fields(field, comparison, other)
+        }
+        let name: String = field.name.rawValue
         if let field = NumberField(rawValue: name) {
-            return .number(node, field, try comparison(), try number(.number))
+            return .number(node, field, comparison, try number(.number))
         }
-        if let field = PeerField(rawValue: name) {
-            return .peer(node, field, try equality(), try peer())
+        if let field = ProgressField(rawValue: name) {
+            return .progress(node, field, comparison, try number(.number))
         }
-        switch name {
-        case "role": return .role(node, try equality(), try choice(RoleWord.self))
-        case "alive":
-            let equality = try equality()
-            return .alive(node, equality.holds(try choice(Answer.self), .yes))
-        default:
-            throw field.fail(
-                .isNo(.field), expected: .oneOf(TokenReader.fields), among: TokenReader.fields)
+        let equality: Equality = comparison == .equal ? .equal : .different
+        if let field = PeerField(rawValue: name) { return .peer(node, field, equality, try peer()) }
+        if field.name == .role { return .role(node, equality, try choice(RoleWord.self)) }
+        return .alive(node, equality.holds(try choice(Answer.self), .yes))
+    }
+
+    private static func fieldName(_ word: SourceWord) throws(ParseError) -> FieldName {
+        if let name = FieldName(rawValue: String(word.text)) { return name }
+        throw word.fail(.isNo(.field), expected: .oneOf(fields), among: fields)
+    }
+
+    /// Parses a comparison that suits the field: only numbers have an order.
+    private mutating func comparison(for name: FieldName) throws(ParseError) -> Comparison {
+        let allowed: [Comparison] =
+            name.kind == .number ? Comparison.allCases : [.equal, .different]
+        guard let found = Comparison(rawValue: token?.text ?? ""), allowed.contains(found) else {
+            throw fail(.doesNotFit, expected: .either(allowed.map({ $0.rawValue }) + ["changes"]))
         }
+        skip()
+        return found
+    }
+
+    /// Parses the right side of a comparison if it is a field, and returns nil if it is a value.
+    private mutating func otherField(of kind: FieldName.Kind) throws(ParseError) -> FieldReference?
+    {
+        guard let text = bareWord, !isAtNumber, text.contains("."),
+            let (nodeWord, fieldWord) = try word(.a(.node)).split(at: ".")
+        else { return nil }
+        let field = FieldReference(try node(nodeWord), try TokenReader.fieldName(fieldWord))
+        guard field.name.kind == kind else {
+            let comparable = FieldName.allCases.filter({ $0.kind == kind }).map({ $0.rawValue })
+            throw fieldWord.fail(.doesNotFit, expected: .either(comparable))
+        }
+        return field
     }
 
     /// The field names that can follow `n2.`.
-    static let fields =
-        ["role"] + NumberField.allCases.map({ $0.rawValue })
-        + PeerField.allCases.map({ $0.rawValue })
-        + ["alive"]
+    static let fields = FieldName.allCases.map({ $0.rawValue })
 
     private enum Answer: String, CaseIterable {
         case yes, no

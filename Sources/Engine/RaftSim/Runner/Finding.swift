@@ -23,14 +23,23 @@ public enum Finding: Hashable, Sendable {
     case logEnd(NodeID, Position)
     /// The value of a key on a node; nil if it has none.
     case value(key: [UInt8], [UInt8]?, NodeID)
+    /// A message of this kind was sent on this link in the period that the condition covers.
+    case sentBetween(MessageKind, from: NodeID, to: NodeID)
+
+    /// How many bytes of a value are reported.
+    static let longestValue = 80
 }
 
 /// Explaining why a condition does not hold.
 extension Simulation {
     /// The actual values that a condition tested; empty if there is nothing to add.
-    func findings(_ condition: Condition, since before: SentCounts) -> [Finding] {
+    func findings(_ condition: Condition, since before: ConditionBaseline) -> [Finding] {
         if answer(condition, since: before) == nil {
-            return unknowns(in: condition).map { $0.finding }
+            // A field that is known now may have been unknown at the start of the period.
+            let earlier: [Unknown] = condition.watchedFields.filter { before.value(of: $0) == nil }
+                .map { Unknown(node: resolve($0.node) ?? .none, name: $0.name.rawValue) }
+            let present: [Unknown] = unknowns(in: condition)
+            return (present.isEmpty ? earlier : present).map { $0.finding }
         }
         return switch condition {
         case .not(let inner): findings(inner, since: before)
@@ -46,7 +55,9 @@ extension Simulation {
             ]
         case .violation: [.broken(violation?.invariant)]
         case .sent(let kind):
-            [.sent(kind, count: network.sentByKind[kind] - before[kind])]
+            [.sent(kind, count: network.sentByKind[kind] - before.sent[kind])]
+        case .sentBetween(let kind, _, _): links(of: kind, for: condition, since: before)
+        case .changes, .fields, .progress: fields(readBy: condition).map(finding(about:))
         case .quiet: [.inFlight(network.inFlightCount)]
         case .count(let word, _, _): [.count(word, count(of: word))]
         case .leader, .leaderIs: [.leader(leader)]
@@ -72,11 +83,33 @@ extension Simulation {
         case .value(let key, _, _, let subset), .noValue(let key, let subset):
             nodeIndices(of: subset).map { index in
                 let value = nodes[index].simulatedPeer?.machine.data[key]
-                return .value(key: key, value.map { Array($0.prefix(80)) }, nodes[index].id)
+                return .value(
+                    key: key, value.map { Array($0.prefix(Finding.longestValue)) }, nodes[index].id)
             }
         case .logsEqual(let one, let other):
             [one, other].compactMap(status(of:)).map { .logEnd($0.id, $0.log.last) }
         }
+    }
+
+    /// Where the matching messages were sent or, if there are none, the others of their kind.
+    private func links(
+        of kind: MessageKind, for condition: Condition, since before: ConditionBaseline
+    )
+        -> [Finding]
+    {
+        let mostLinks = 5
+        let matching: [SentMessage] = messages(matching: condition, since: before)
+        let sent = matching.isEmpty ? messages(matching: .sent(kind), since: before) : matching
+        guard !sent.isEmpty else { return [.sent(kind, count: 0)] }
+        return sent.prefix(mostLinks).map { .sentBetween(kind, from: $0.from, to: $0.to) }
+    }
+
+    private func finding(about reference: FieldReference) -> Finding {
+        let value: FieldValue = value(of: reference) ?? .absent
+        if value == .absent, leader == nil, status(of: reference.node) != nil {
+            return .leader(nil)
+        }
+        return field(reference.name.rawValue, of: reference.node) { _ in value.text }
     }
 
     private func field(

@@ -132,14 +132,15 @@ extension SessionRunner {
         switch command {
         case .mark(let name):
             lastMarks[name] = item
+            placeOfMark = place
             if let world = world(at: place) { sentAtMark = world.network.sentByKind }
         case .expect(let condition):
             guard let world = world(at: place) else { throw .noCluster }
-            guard world.accepts(condition, since: sentAtMark, isWritten: line.number > 0) else {
-                throw .expectationFailed(
-                    condition, found: world.findings(condition, since: sentAtMark))
+            let mark = baselineAtMark(for: condition, on: place.branch)
+            guard world.accepts(condition, since: mark, isWritten: line.number > 0) else {
+                throw .expectationFailed(condition, found: world.findings(condition, since: mark))
             }
-            if !world.holds(condition, since: sentAtMark) {
+            if !world.holds(condition, since: mark) {
                 unchecked += narration.suffix(1)
             }
         case .check(let expected):
@@ -160,6 +161,17 @@ extension SessionRunner {
         case .title, .teaches, .say, .wait, .ask, .unsay, .look, .goal: break
         }
         recordNarration(item)
+    }
+
+    /// What `expect` compares with: the last mark, or else the start. Only `changes` needs a replay.
+    private mutating func baselineAtMark(for condition: Condition, on branch: BranchID)
+        -> ConditionBaseline
+    {
+        guard !condition.watchedFields.isEmpty,
+            let earlier = placeOfMark.flatMap({ world(at: $0) })
+                ?? world(at: Place(branch: branch, moves: 0))
+        else { return ConditionBaseline(sent: sentAtMark) }
+        return ConditionBaseline(for: condition, in: earlier)
     }
 
     /// The time from the last step before a place to a line that belongs there.
@@ -301,8 +313,7 @@ extension SessionRunner {
         let remaining = (history.limits?.moves ?? .max) - history.movesMade
         let limit = max(0, remaining) / cost
         let found = history.firstMove(
-            of: from.branch, from: from.moves, limit: limit,
-            where: { $0.accepts(condition, since: $1, isWritten: true) })
+            of: from.branch, from: from.moves, limit: limit, where: condition, isWritten: true)
         let examined = min((found ?? tip) - from.moves, limit) + 1
         self.history?.charge(history.distance(to: from) + examined * cost)
         return found

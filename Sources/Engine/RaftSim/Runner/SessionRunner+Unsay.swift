@@ -162,6 +162,7 @@ extension SessionRunner {
         lastMarks[name] = narration.last { $0.narration == .mark(name) }
         let mark = narration.last { if case .mark = $0.narration { true } else { false } }
         sentAtMark = mark.flatMap { world(at: $0.place) }?.network.sentByKind ?? SentCounts()
+        placeOfMark = mark?.place
     }
 }
 

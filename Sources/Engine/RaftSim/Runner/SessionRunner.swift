@@ -23,6 +23,8 @@ public struct SessionRunner: Sendable {
     var pending: [Pending] = []
     /// The messages sent up to the last mark; `expect sent` counts from there.
     var sentAtMark = SentCounts()
+    /// The place of the last mark; `expect` compares a field that `changes` with its value there.
+    var placeOfMark: Place?
     /// The step of the last digest that matched.
     var agreedAt = 0
     /// Whether every event is kept, not only the latest ones.
@@ -333,7 +335,8 @@ public struct SessionRunner: Sendable {
         if let found = history?.world.violation { throw .invariantBroken(found) }
         let found = try withHistory { history in
             history.advance(to: deadline)
-            return history.world.findings(condition, since: history.world.network.sentByKind)
+            let now = ConditionBaseline(for: condition, in: history.world)
+            return history.world.findings(condition, since: now)
         }
         throw .neverHeld(condition, within: limit, found: found)
     }

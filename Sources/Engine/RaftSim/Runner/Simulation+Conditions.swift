@@ -5,14 +5,25 @@ import RaftStore
 extension Simulation {
     /// Returns whether `condition` is known to hold now.
     /// - Parameter before: The message counts at the start of the period that `sent` covers.
+    ///   `changes` needs the earlier world instead.
     public func holds(_ condition: Condition, since before: SentCounts) -> Bool {
+        holds(condition, since: ConditionBaseline(sent: before))
+    }
+
+    /// Returns whether `condition` is known to hold now.
+    /// - Parameter earlier: The world at the start of the period that `sent` and `changes` cover.
+    public func holds(_ condition: Condition, after earlier: Simulation) -> Bool {
+        holds(condition, since: ConditionBaseline(for: condition, in: earlier))
+    }
+
+    package func holds(_ condition: Condition, since before: ConditionBaseline) -> Bool {
         answer(condition, since: before) == true
     }
 
     /// - Parameter readsPlaceholders: whether to treat an observed cluster like a simulated one.
     /// - Returns: nil if the answer depends on something unknown.
     package func answer(
-        _ condition: Condition, since before: SentCounts, readsPlaceholders: Bool = false
+        _ condition: Condition, since before: ConditionBaseline, readsPlaceholders: Bool = false
     ) -> Bool? {
         // No closures here: each would copy the world, at every step of `run until`.
         switch condition {
@@ -27,6 +38,15 @@ extension Simulation {
                 if own == nil { result = nil }
             }
             return result
+        case .changes(let field):
+            guard let old = before.value(of: field), let new = value(of: field) else { return nil }
+            return old != new
+        case .fields(let one, let comparison, let other):
+            guard let one = value(of: one), let other = value(of: other) else { return nil }
+            return one.holds(comparison, other)
+        case .progress(let node, let field, let comparison, let number):
+            return value(of: FieldReference(node, FieldName(field)))?
+                .holds(comparison, .number(number))
         default:
             let readsPeers = readsPlaceholders || !isObserved
             guard readsPeers || unknowns(in: condition).isEmpty else { return nil }
@@ -36,7 +56,7 @@ extension Simulation {
 
     /// Whether a line of a script passes. Recordings that are not strict may have lines that were
     /// accepted by reading placeholders, and those must still open.
-    func accepts(_ condition: Condition, since before: SentCounts, isWritten: Bool) -> Bool {
+    func accepts(_ condition: Condition, since before: ConditionBaseline, isWritten: Bool) -> Bool {
         holds(condition, since: before)
             || isWritten && isObserved && !setup.isStrict
                 && answer(condition, since: before, readsPlaceholders: true) == true
@@ -44,12 +64,13 @@ extension Simulation {
 
     /// Tests a condition whose values are known.
     private func test(
-        _ condition: Condition, since before: SentCounts, _ readsPeers: Bool
+        _ condition: Condition, since before: ConditionBaseline, _ readsPeers: Bool
     ) -> Bool {
         switch condition {
-        case .not, .and, .or: holds(condition, since: before)
+        case .not, .and, .or, .changes, .fields, .progress: holds(condition, since: before)
         case .violation: readsPeers ? violation != nil : missteps.contains { !$0.isDoubtful }
-        case .sent(let kind): network.sentByKind[kind] > before[kind]
+        case .sent(let kind): network.sentByKind[kind] > before.sent[kind]
+        case .sentBetween: !messages(matching: condition, since: before).isEmpty
         case .quiet:
             network.isEmpty && nodes.allSatisfy { !$0.isUp || $0.isAtRest }
         case .count(let word, let comparison, let number): comparison.holds(count(of: word), number)
@@ -227,10 +248,10 @@ extension History {
         -> Bool
     {
         let cost = testCost(of: condition)
-        var before = world.network.sentByKind
+        var before = ConditionBaseline(for: condition, in: world)
         while !world.accepts(condition, since: before, isWritten: isWritten) {
             if cost > 0 { charge(cost) }
-            before = world.network.sentByKind
+            before.move(to: world)
             guard let due = nextStepTime(), due <= deadline, stepForward() else { return false }
         }
         return true
@@ -241,14 +262,30 @@ extension History {
 
     /// Returns the first move count, from `start` on, at which `condition` holds on a branch.
     public func firstMove(of id: BranchID, from start: Int, where condition: Condition) -> Int? {
-        firstMove(of: id, from: start) {
-            $0.holds(condition, since: $1)
+        firstMove(of: id, from: start, limit: .max, where: condition, isWritten: false)
+    }
+
+    func firstMove(
+        of id: BranchID, from start: Int, limit: Int, where condition: Condition, isWritten: Bool
+    ) -> Int? {
+        var baseline: ConditionBaseline?
+        return firstMove(of: id, from: start, limit: limit) { world, _ in
+            if baseline == nil { baseline = ConditionBaseline(for: condition, in: world) }
+            guard let before = baseline else { return false }
+            baseline?.move(to: world)
+            return world.accepts(condition, since: before, isWritten: isWritten)
         }
     }
 
     /// Returns the last move count below `end` at which `condition` became true on a branch.
     public func lastMove(of id: BranchID, before end: Int, where condition: Condition) -> Int? {
-        lastMove(of: id, before: end) { $0.holds(condition, since: $1) }
+        var watch: ConditionWatch?
+        return lastMove(of: id, before: end) { world in
+            watch = ConditionWatch(condition, in: world)
+            return watch?.holds == true
+        } fires: { world in
+            watch?.fires(in: world) == true
+        }
     }
 }
 
@@ -259,7 +296,7 @@ extension Condition {
         case .not(let condition): condition.cost
         case .and(let all), .or(let all): all.reduce(0) { $0 + $1.cost }
         // It looks at every pair of nodes.
-        case .count(.cuts, _, _): 16
+        case .count(.cuts, _, _), .sentBetween: 16
         default: 1 + fillerSize / 1_024
         }
     }

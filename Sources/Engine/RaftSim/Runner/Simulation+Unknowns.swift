@@ -66,7 +66,34 @@ extension Simulation {
             let isKnownIfAttached = [.voters, .outgoing, .learners, .cuts].contains(word)
             return isKnownIfAttached && !isLog ? [] : simulatedOnly(word.rawValue)
         case .value, .noValue: return simulatedOnly("value")
+        case .changes, .fields, .progress: return fields(readBy: condition).flatMap(needs(toRead:))
+        case .sentBetween(let kind, let from, let to):
+            let namesLeader: Bool = from == .leader || to == .leader
+            return needs(of: .sent(kind)) + (namesLeader ? needs(of: .leader) : [])
         }
+    }
+
+    private func needs(toRead field: FieldReference) -> [Need] {
+        let (node, name) = (field.node, field.name.rawValue)
+        switch field.name {
+        case .role: return needs(of: .role(node, .equal, .down))
+        case .vote: return needs(.vote, name, node)
+        case .lead: return simulatedOnly(name)
+        case .alive: return needs([], name, node)
+        case .match, .next: return needs(progress: name, of: node)
+        case .term, .commit, .applied, .first, .last, .truncated, .deleted, .snapshot:
+            return needs(NumberField(rawValue: name)?.known ?? .inside, name, node)
+        }
+    }
+
+    /// An adapter reports these numbers for all of a leader's followers, or never.
+    private func needs(progress name: String, of reference: NodeReference) -> [Need] {
+        guard source.isAttached else { return simulatedOnly(name) }
+        guard let leader else { return needs(of: .leader) }
+        guard let id = resolve(reference), node(id) != nil, indexes(of: id, at: leader) == nil
+        else { return [] }
+        // Its own numbers are unknown only while it leads.
+        return [(Unknown(node: leader, name: name), id == leader ? [] : .inside)]
     }
 
     private func simulatedOnly(_ name: String) -> [Need] {

@@ -27,9 +27,11 @@ package struct FuzzCase: Hashable, Sendable {
     /// - Parameters:
     ///   - nodes: The number of nodes, or nil for a random number from 2 to 7.
     ///   - members: Whether to change membership. If nil, only when one of `bugs` needs it.
+    ///   - timeouts: If manual, the run starts its elections itself until the faults end.
     package init(
         seed: UInt64, bugs: [Bug] = [], nodes nodeCount: Int? = 5,
-        members changesMembers: Bool? = nil, rules: RuleSet = .default
+        members changesMembers: Bool? = nil, rules: RuleSet = .default,
+        timeouts: TimeoutMode = .auto
     ) {
         let members = changesMembers ?? bugs.contains(where: \.isAboutMembers)
         self.changesMembership = members
@@ -48,6 +50,7 @@ package struct FuzzCase: Hashable, Sendable {
         setup.options = setup.options.obeying(rules)
         let rare = FuzzCase.rareFaults(seed: seed, changing: &setup.options, members: members)
         setup.options = setup.options.obeying(rules)
+        setup.options.timeouts = timeouts
         self.setup = setup
         workload = FuzzCase.workload(&random)
         faults = FuzzFault.draw(&random, members: members) + rare

@@ -125,9 +125,24 @@ struct FuzzRun {
         if let workload = fuzzCase.workload { apply(.workload(workload)) }
         advance(random.next(in: 100...500))
         while !isOver, clock < end {
+            if fuzzCase.setup.options.timeouts == .manual { timeOutByHand() }
             inject(random.pick(fuzzCase.faults))
             advance(random.pick([0, 1, 3, 10, 30, 80, 200]) * fuzzCase.pauseFactor)
         }
+    }
+
+    /// Acts like a user of manual timeouts: usually lets a waiting timer fire, and now and then
+    /// switches to automatic timeouts for a while.
+    private mutating func timeOutByHand() {
+        var options = world.options
+        let isManual: Bool = options.timeouts == .manual
+        if random.chance(partsPerMillion: isManual ? 30_000 : 300_000) {
+            options.timeouts = isManual ? .auto : .manual
+            return apply(.setOptions(options))
+        }
+        let waiting = world.nodes.map(\.id).filter { world.timer(of: $0)?.isWaiting == true }
+        guard !waiting.isEmpty, random.chance(partsPerMillion: 600_000) else { return }
+        apply(.campaign(random.pick(waiting)))
     }
 
     // MARK: Convergence
@@ -143,6 +158,7 @@ struct FuzzRun {
         var options = world.options
         options.heartbeat = Options().heartbeat
         options.election = Options().election
+        options.timeouts = .auto
         var links = LinkFaults(Options())
         // Reordering is not a fault, so that setting stays as it is.
         links.ordered = nil

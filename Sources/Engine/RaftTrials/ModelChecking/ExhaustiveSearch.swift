@@ -57,15 +57,22 @@ struct ExhaustiveSearch: Sendable {
             for visit in job.visits { visits.add(visit) }
             if job.hasReached, let last = job.visits.last {
                 let passed = visits.path(to: Int(last.parent)).map { visits.all[$0] } + [last]
-                return outcome = .found(passed.compactMap(\.choice))
+                outcome = .found(passed.compactMap(\.choice))
+                return
             }
             pending = pending.dropFirst(size)
             if pending.isEmpty {
                 depth += 1
                 pending = pending.upperBound..<visits.all.count
-                if depth == problem.bounds.depth || pending.isEmpty { return outcome = .exhausted }
+                if depth == problem.bounds.depth || pending.isEmpty {
+                    outcome = .exhausted
+                    return
+                }
             }
-            if visits.all.count >= problem.bounds.states { return outcome = .outOfStates }
+            if visits.all.count >= problem.bounds.states {
+                outcome = .outOfStates
+                return
+            }
         }
     }
 
@@ -154,7 +161,7 @@ struct ExhaustiveSearch: Sendable {
 extension Condition {
     fileprivate var dependsOnPath: Bool {
         switch self {
-        case .sent, .count: true
+        case .sent, .sentBetween, .count: true
         default: false
         }
     }

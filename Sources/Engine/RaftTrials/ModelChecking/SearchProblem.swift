@@ -9,18 +9,23 @@ struct SearchProblem: Sendable {
     let preparation: [Command]
     /// The nodes whose numbers matter to the condition.
     let mentioned: NodeSet
-    private let sentBefore: SentCounts
+    private let baseline: ConditionBaseline
     private let losesAll: Bool
 
     init(from world: Simulation, until condition: Condition, within bounds: SearchBounds) {
         (self.condition, self.bounds) = (condition, bounds)
-        sentBefore = world.network.sentByKind
+        baseline = ConditionBaseline(for: condition, in: world)
         losesAll = condition.parts.contains(.quiet)
         var timeless = world
         timeless.setRecording(false)
-        preparation = world.holds(condition, since: sentBefore) ? [] : timeless.removeTime()
+        preparation = world.holds(condition, since: baseline) ? [] : timeless.removeTime()
         start = timeless
-        mentioned = condition.references.reduce(NodeSet()) { nodes, item in
+        // A vote that `changes` is compared with one particular node, whichever that was.
+        let comparesNodes: Bool = condition.parts.contains {
+            if case .changes(let field) = $0 { [.vote, .lead].contains(field.name) } else { false }
+        }
+        let pinned = NodeSet(mask: comparesNodes ? .max : 0)
+        mentioned = condition.references.reduce(pinned) { nodes, item in
             switch item {
             case .node, .range: nodes.union(world.resolve(NodeSetReference([item])))
             case .all: nodes
@@ -35,30 +40,28 @@ struct SearchProblem: Sendable {
     }
 
     func holds(_ part: Condition, in world: Simulation) -> Bool {
-        world.holds(part, since: sentBefore)
+        world.holds(part, since: baseline)
     }
 }
 
 extension Condition {
-    /// The simple conditions that `and`, `or` and `not` combine.
-    package var parts: [Condition] {
-        switch self {
-        case .not(let inner): inner.parts
-        case .and(let all), .or(let all): all.flatMap(\.parts)
-        default: [self]
-        }
-    }
-
     /// Every way in which the condition refers to nodes.
     package var references: [NodeSetReference.Item] {
         func item(_ node: NodeReference) -> NodeSetReference.Item {
             if case .node(let id) = node { .node(id) } else { .leader }
+        }
+        func items(_ field: FieldReference) -> [NodeSetReference.Item] {
+            [item(field.node)] + ([.match, .next].contains(field.name) ? [.leader] : [])
         }
         return switch self {
         case .not, .and, .or: parts.flatMap(\.references)
         case .leaderIs(_, let id): [.leader, .node(id)]
         case .role(let node, _, _), .number(let node, _, _, _), .alive(let node, _): [item(node)]
         case .peer(let node, _, _, let id): [item(node), .node(id)]
+        case .changes(let field): items(field)
+        case .fields(let one, _, let other): items(one) + items(other)
+        case .progress(let node, _, _, _): [item(node), .leader]
+        case .sentBetween(_, let from, let to): [from, to].compactMap { $0.map(item) }
         case .logsEqual(let one, let other): [item(one), item(other)]
         case .applied(_, let nodes), .value(_, _, _, let nodes), .noValue(_, let nodes): nodes.items
         // Without a leader, use the newest configuration, from the lowest node that has it.

@@ -120,7 +120,7 @@ extension Raft {
         let (role, term) = (role, term)
         let (elapsed, beat) = (heartbeatElapsed, options.heartbeatTicks)
         let isBeat = elapsed + count >= beat
-        let isTimeout = electionElapsed + count >= electionTimeout
+        let isTimeout = electionElapsed + count >= electionTimeout && !options.holdsElectionTimer
         if role != .leader {
             return .timer(isTimeout ? .electionTimedOut(term: term) : .resendDue(term: term))
         }

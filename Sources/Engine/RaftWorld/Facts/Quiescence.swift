@@ -7,7 +7,9 @@ extension Simulation {
 
     /// Whether bad luck can make a follower time out, however long all has gone well.
     package var mayTimeOutByChance: Bool {
-        hasUnreliableLink || nodes.contains { $0.clockRate != Node.trueClock }
+        // With manual timeouts, only a leader's quorum check is left to fail.
+        guard options.timeouts == .auto || options.checkquorum else { return false }
+        return hasUnreliableLink || nodes.contains { $0.clockRate != Node.trueClock }
     }
 
     private var hasUnreliableLink: Bool {

@@ -33,27 +33,44 @@ extension History {
         return replay.moves
     }
 
-    /// The last move count below `end` at which `holds` turned true; nil if it never did. Replays
-    /// from checkpoint to checkpoint, the latest stretch first.
+    /// The last move count below `end` at which `holds` turned true; nil if it never did.
     public func lastMove(
         of id: BranchID, before end: Int,
         where holds: (borrowing Simulation, SentCounts) -> Bool
+    ) -> Int? {
+        var before = SentCounts()
+        var held = false
+        return lastMove(of: id, before: end) { world in
+            before = world.network.sentByKind
+            held = holds(world, before)
+            return held
+        } fires: { world in
+            let wasHeld = held
+            held = holds(world, before)
+            before = world.network.sentByKind
+            return held && !wasHeld
+        }
+    }
+
+    /// The last move count below `end` at which a watch fires; nil if it never does. Replays from
+    /// checkpoint to checkpoint, the latest stretch first.
+    /// - Parameters:
+    ///   - begins: receives the first world of a stretch. Its result counts only at move 0.
+    ///   - fires: receives the world after each move of that stretch.
+    package func lastMove(
+        of id: BranchID, before end: Int, begins: (borrowing Simulation) -> Bool,
+        fires: (borrowing Simulation) -> Bool
     ) -> Int? {
         guard let branch = branch(id) else { return nil }
         var end = min(end, branch.tip.moves + 1)
         for copy in branch.checkpoints.reversed() where copy.moves < end {
             var replay = branch.replay(from: copy.moves)
             var found: Int?
-            var before = replay.world.network.sentByKind
-            var held = holds(replay.world, before)
-            if held, replay.moves == 0 { found = 0 }
+            if begins(replay.world), replay.moves == 0 { found = 0 }
             while replay.moves + 1 < end {
                 if mayProceed?(replay.world.now) == false { return nil }
-                before = replay.world.network.sentByKind
                 replay.next()
-                let holdsNow = holds(replay.world, before)
-                if holdsNow, !held { found = replay.moves }
-                held = holdsNow
+                if fires(replay.world) { found = replay.moves }
             }
             if let found { return found }
             end = copy.moves + 1

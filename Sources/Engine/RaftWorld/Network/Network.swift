@@ -91,6 +91,7 @@ public struct Network: Sendable {
     public private(set) var sentCount = 0
     /// How many messages of each kind were sent; duplicates and snapshot chunks do not count.
     public private(set) var sentByKind = SentCounts()
+    package private(set) var lastSent = LastSentMessages()
     public private(set) var deliveredCount = 0
     public private(set) var lostCount = 0
     /// The delivered and lost counts by kind, including duplicates.
@@ -162,12 +163,19 @@ public struct Network: Sendable {
             && !summaries[slot].isHeld
     }
 
-    /// Assigns the number of the next message.
-    /// - Parameter kind: nil for a duplicate, a snapshot chunk or a reply to one.
-    mutating func nextNumber(sending kind: MessageKind? = nil) -> Int {
+    /// Assigns the next number to a duplicate, a snapshot chunk or a reply to one.
+    mutating func nextNumber() -> Int {
         sentCount += 1
-        if let kind { sentByKind[kind] += 1 }
         return sentCount
+    }
+
+    /// Assigns the next number to a message that a node sends, and counts that message.
+    mutating func nextNumber(sending message: borrowing Message) -> Int {
+        let number = nextNumber()
+        sentByKind[message.kind] += 1
+        sentByKind.lastNumber = number
+        lastSent.record(number, message.kind, from: message.from, to: message.to)
+        return number
     }
 
     /// Adds a message in flight.

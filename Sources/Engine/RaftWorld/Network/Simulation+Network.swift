@@ -60,7 +60,7 @@ extension Simulation {
     mutating func assignNumber(_ message: Message, into trace: inout [Event]) -> (
         number: Int, event: Int
     ) {
-        let number = network.nextNumber(sending: message.kind)
+        let number = network.nextNumber(sending: message)
         record(
             .sent(message: number, kind: message.kind, to: message.to), at: message.from,
             because: message.cause, into: &trace)

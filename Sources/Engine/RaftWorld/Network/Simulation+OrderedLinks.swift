@@ -44,6 +44,16 @@ extension Simulation {
         reschedule(slot: slot, flight, at: now)
     }
 
+    /// The messages that have to arrive before this one, oldest first.
+    package func flights(aheadOf flight: Flight) -> [Flight] {
+        let (from, to) = (flight.message.from, flight.message.to)
+        guard keepsOrder(from: from, to: to) else { return [] }
+        return network.flights.filter {
+            $0.message.from == from && $0.message.to == to && $0.number < flight.number
+                && !$0.willBeLost
+        }
+    }
+
     /// Delivers a message immediately at the user's request. On an ordered link, the earlier
     /// messages are delivered first.
     mutating func deliverInOrder(

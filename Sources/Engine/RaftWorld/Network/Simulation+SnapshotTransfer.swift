@@ -52,7 +52,7 @@ extension Simulation {
         _ chunk: SnapshotChunk, because cause: Int? = nil, into trace: inout [Event]
     ) -> Int {
         let message = chunk.message
-        let number = network.nextNumber(sending: chunk.number == 0 ? message.kind : nil)
+        let number = chunk.number == 0 ? network.nextNumber(sending: message) : network.nextNumber()
         if chunk.number == 0 {
             record(
                 .sent(message: number, kind: message.kind, to: message.to), at: message.from,

@@ -52,6 +52,8 @@ extension Flight {
 public struct SentCounts: Hashable, Sendable {
     // Stored inline, so copies of the world share no extra array. There are fewer than 16 kinds.
     private var counts = SIMD16<Int>()
+    /// The number of the last message that was counted.
+    package internal(set) var lastNumber = 0
 
     public init() {}
 

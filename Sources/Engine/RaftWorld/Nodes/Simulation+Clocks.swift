@@ -37,6 +37,11 @@ public struct TimerReading: Hashable, Sendable {
     public let kind: Kind
     public let elapsed: Duration
     public let total: Duration
+    /// Whether it is an election timer that starts no election when it runs out.
+    public let isManual: Bool
+
+    /// Whether it has run out, and waits for the user.
+    public var isWaiting: Bool { isManual && elapsed >= total }
 
     public var left: Duration {
         Duration(microseconds: max(0, total.microseconds - elapsed.microseconds))
@@ -79,7 +84,8 @@ extension Simulation {
         return TimerReading(
             kind: isHeartbeat ? .heartbeat : .election,
             elapsed: Duration(microseconds: min(counted * tick + since, total * tick)),
-            total: Duration(microseconds: total * tick))
+            total: Duration(microseconds: total * tick),
+            isManual: !isHeartbeat && options.timeouts == .manual)
     }
 }
 
@@ -87,6 +93,9 @@ extension Raft {
     /// How many ticks the running timer has counted, and how many it takes; nil if none runs.
     fileprivate var timerTicks: (isHeartbeat: Bool, counted: Int, total: Int)? {
         if role == .leader { return (true, heartbeatElapsed, options.heartbeatTicks) }
-        return isPromotable ? (false, electionElapsed, electionTimeout) : nil
+        guard isPromotable else { return nil }
+        // A timer that has run out while it could not fire does so at the next tick.
+        let limit = options.holdsElectionTimer ? electionTimeout : electionTimeout - 1
+        return (false, min(electionElapsed, limit), electionTimeout)
     }
 }

@@ -176,7 +176,7 @@ extension Simulation {
     mutating func send(_ message: Message, _ logged: LoggedMessage?, into trace: inout [Event])
         -> Int
     {
-        let number = network.nextNumber(sending: message.kind)
+        let number = network.nextNumber(sending: message)
         record(
             .sent(message: number, kind: message.kind, to: message.to), at: message.from,
             into: &trace)

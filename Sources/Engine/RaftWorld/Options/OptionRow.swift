@@ -38,6 +38,7 @@ public struct OptionRow: Sendable {
     /// Newer options. They enter the digest only when changed, so older digests stay valid.
     static let newerOptionNames = [
         "ordered", "reads", "stepdown", "destroy", "writes", "remember", "sticky", "resend",
+        "timeouts",
     ]
 
     public static func named(_ name: String) -> OptionRow? { table.first { $0.name == name } }
@@ -64,6 +65,9 @@ public struct OptionRow: Sendable {
         span("tick", { $1(&$0.tick) }, .duration(low: .microseconds(1), high: .seconds(60))),
         number("heartbeat", { $1(&$0.raft.heartbeatTicks) }, 1...1_000_000),
         number("election", { $1(&$0.raft.electionTicks) }, 2...1_000_000),
+        OptionRow(
+            "timeouts", { $1(&$0.timeouts) }, .timeouts, wrap: { .timeouts($0) },
+            unwrap: { if case .timeouts(let value) = $0 { value } else { nil } }),
         range("latency", { $1(&$0.latency) }),
         share("loss", { $1(&$0.loss) }),
         share("duplicate", { $1(&$0.duplicate) }),

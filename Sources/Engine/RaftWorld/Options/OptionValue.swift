@@ -20,6 +20,7 @@ public enum OptionValue: Hashable, Sendable {
     case speed(Speed)
     case detail(Detail)
     case words(Wording)
+    case timeouts(TimeoutMode)
 }
 
 extension OptionValue: CustomStringConvertible {
@@ -41,6 +42,7 @@ extension OptionValue: CustomStringConvertible {
         case .speed(let speed): speed.description
         case .detail(let detail): detail.rawValue
         case .words(let words): words.rawValue
+        case .timeouts(let mode): mode.rawValue
         }
     }
 }
@@ -61,6 +63,7 @@ package enum OptionKind: Sendable {
     case speed
     case detail
     case words
+    case timeouts
 
     /// The values that are words.
     package var words: [String] {
@@ -70,6 +73,7 @@ package enum OptionKind: Sendable {
         case .speed: ["auto", "1x"]
         case .detail: Detail.allCases.map { $0.rawValue }
         case .words: Wording.allCases.map { $0.rawValue }
+        case .timeouts: TimeoutMode.allCases.map { $0.rawValue }
         case .machine: Machine.allCases.map { $0.rawValue }
         case .engine: ["auto"] + Engine.allCases.map { "\($0.rawValue)" }
         case .duration, .range, .number, .size, .share, .start, .keys: []
@@ -86,7 +90,7 @@ package enum OptionKind: Sendable {
         case .share: "SHARE"
         case .keys: "KEYS"
         case .start: "INDEX/TERM"
-        case .flag, .reads, .machine, .engine, .speed, .detail, .words:
+        case .flag, .reads, .machine, .engine, .speed, .detail, .words, .timeouts:
             words.joined(separator: "|")
         }
     }

@@ -138,6 +138,14 @@ public enum Machine: String, Hashable, Sendable, CaseIterable {
     case volatile
 }
 
+/// What happens when an election timer runs out.
+public enum TimeoutMode: String, Hashable, Sendable, CaseIterable {
+    /// The node starts an election.
+    case auto
+    /// The node waits until it is told to campaign. Every other timer works as usual.
+    case manual
+}
+
 /// Options that cannot be combined.
 public enum OptionConflict: Error, Hashable, Sendable {
     /// Followers would campaign between two heartbeats.
@@ -214,6 +222,10 @@ extension Options {
     public var election: Int {
         get { raft.electionTicks }
         set { raft.electionTicks = newValue }
+    }
+    public var timeouts: TimeoutMode {
+        get { raft.holdsElectionTimer ? .manual : .auto }
+        set { raft.holdsElectionTimer = newValue == .manual }
     }
     public var writes: Int {
         get { raft.writes }

@@ -207,7 +207,7 @@ struct PageState {
 
     /// A timer's end, length and kind. Unlike the time left, its end stays the same as time passes.
     private func deadline(of id: NodeID, in world: Simulation) -> [Microseconds] {
-        guard let timer = world.timer(of: id) else { return [] }
+        guard let timer = world.timer(of: id), !timer.isManual else { return [] }
         let end = (world.now + timer.left).microseconds
         return [
             (end + 999) / 1000, timer.total.microseconds / 1000, timer.kind == .election ? 0 : 1,

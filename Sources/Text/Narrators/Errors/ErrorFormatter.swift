@@ -137,6 +137,8 @@ package struct ErrorFormatter: Localizing {
             count == 0
                 ? say("finding.noneSent", ["message": kind.word])
                 : say("finding.sent", count: count, ["message": kind.word])
+        case .sentBetween(let kind, let from, let to):
+            say("finding.sentBetween", ["message": kind.word, "from": from, "to": to])
         case .inFlight(let count): say("finding.inFlight", count: count)
         case .count(let word, let count):
             say("finding.fieldIs", ["field": word.rawValue, "value": count])

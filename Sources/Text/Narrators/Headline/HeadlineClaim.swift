@@ -66,6 +66,8 @@ package enum HeadlineClaim: Sendable {
     case nextTimeout([NodeID])
     /// There is no leader, and it is unknown whose election timer expires first.
     case leaderless
+    /// There is no leader, and no election starts until the user says so.
+    case manualTimeouts
 
     /// What can be done about a node that lacks entries which it had acknowledged.
     package enum Remedy: Sendable { case notMember, replace, noMajority, unknown }
@@ -341,6 +343,7 @@ package enum HeadlineClaim: Sendable {
             return .election(rivals, canWin: winners?.intersection(NodeSet(rivals.map(\.node))))
         }
         if world.hasRunningMajority, world.isNobodyElectable { return .nobodyElectable }
+        if world.awaitsManualTimeout { return .manualTimeouts }
         if world.isNextTimeoutUncertain { return .leaderless }
         return .nextTimeout(world.nextTimeout?.nodes ?? [])
     }

@@ -213,9 +213,18 @@ package struct HeadlineFormatter: Localizing {
                 more: say("headline.nobodyLeadsTieMore"))
         case .leaderless:
             return Headline(text: say("live.nobodyLeads"), more: say("headline.nobodyLeadsMore"))
+        case .manualTimeouts: return manualTimeouts
         case .nextTimeout: return Headline(text: say("why.nobodyLeadsAndNo"))
         case .nobodyElectable: return Headline(text: say("why.nobodyCanEverWin"))
         }
+    }
+
+    private var manualTimeouts: Headline {
+        var headline = Headline(text: say("manual.headline"))
+        #if !hasFeature(Embedded)
+            headline.more = say("manual.headlineMore", ["key": l10n.key(.campaign)])
+        #endif
+        return headline
     }
 
     /// The room for a headline beside the badge, on a screen of 80 columns.

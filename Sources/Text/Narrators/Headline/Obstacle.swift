@@ -63,7 +63,7 @@ extension HeadlineClaim {
         case .leader(let leader, _, _): [leader]
         case .crash(_, let loss): loss.count == 0 ? [] : nil
         case .event(let news): [.restarted, .frozen, .termLost].contains(news.topic) ? [] : nil
-        case .nextTimeout, .leaderless: []
+        case .nextTimeout, .leaderless, .manualTimeouts: []
         default: nil
         }
     }

@@ -88,3 +88,22 @@ package enum ElectionClaim: Sendable {
         case voteLost
     }
 }
+
+/// What would come of an election that one node starts now.
+package struct ElectionChance: Sendable {
+    package let node: NodeID
+    package let outcome: Outcome
+
+    package enum Outcome: Sendable {
+        case winsReplay
+        /// Attached code can't be replayed here, but the rules let a majority vote for it.
+        case allowedByRules
+        /// It is not running, or still believes that it leads.
+        case barred(ElectionClaim.Standing)
+        case cannotCampaign(CampaignRefusal)
+        /// Without these voters, it has no majority.
+        case lacksVotes([ElectionClaim.Obstacle])
+        /// With the event that ends its campaign; nil if the replay ends first.
+        case losesReplay(Event?)
+    }
+}

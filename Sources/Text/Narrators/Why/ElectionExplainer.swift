@@ -3,6 +3,8 @@ import RaftSim
 /// Explains why there is no leader, and why a node has not voted or won.
 package struct ElectionExplainer: Localizing {
     package let l10n: Localizer
+    /// Whether the sentences must not suggest that a timer starts an election.
+    private var hasManualTimeouts = false
 
     package init(_ l10n: Localizer) { self.l10n = l10n }
 
@@ -37,8 +39,41 @@ package struct ElectionExplainer: Localizing {
     }
 
     package func whyNoLeader(in world: Simulation) -> TextPage {
-        world.nodes.compactMap { unpromoted($0.id, in: world) }.first
-            ?? page(say("why.whyNobodyLeads2"), ElectionOutlook(world)?.whyNoLeader, in: world)
+        if let page = world.nodes.compactMap({ unpromoted($0.id, in: world) }).first { return page }
+        let outlook = ElectionOutlook(world)
+        var page = page(say("why.whyNobodyLeads2"), outlook?.whyNoLeader, in: world)
+        for line in lines(about: outlook?.chances ?? []) {
+            page.add(line, under: say("chance.heading"))
+        }
+        return page
+    }
+
+    /// Who could win, and then why each of the others could not.
+    private func lines(about chances: [ElectionChance]) -> [String] {
+        guard !chances.isEmpty else { return [] }
+        var (replayed, allowed, others) = (NodeSet(), NodeSet(), [String]())
+        for chance in chances {
+            let node: NodeID = chance.node
+            switch chance.outcome {
+            case .winsReplay: replayed.insert(node)
+            case .allowedByRules: allowed.insert(node)
+            case .barred(let standing): others.append(line(.node(node, standing)) + ".")
+            case .cannotCampaign(let refusal): others.append(line(.cannotCampaign(node, refusal)))
+            case .lacksVotes(let obstacles):
+                let reasons = obstacles.map { clause($0, to: node) }.joined(separator: "; ")
+                others.append(say("chance.lacksVotes", ["id": node, "reasons": reasons]))
+            case .losesReplay(let event?): others.append(line(.failsTrial(node, event)))
+            case .losesReplay(nil): others.append(say("chance.noMajority", ["id": node]))
+            }
+        }
+        if !allowed.isEmpty {
+            return [say("chance.allowed", ["nodes": l10n.series(allowed)])] + others
+        }
+        guard !replayed.isEmpty else { return [say("chance.nobody")] + others }
+        let winners: String = say(
+            "chance.wins", count: replayed.count,
+            ["nodes": l10n.series(replayed), "key": l10n.key(.campaign)])
+        return [winners] + others
     }
 
     package func whyNoVictory(of id: NodeID, in world: Simulation) -> TextPage {
@@ -56,8 +91,19 @@ package struct ElectionExplainer: Localizing {
 
     private func page(_ title: String, _ claims: [ElectionClaim]?, in world: Simulation) -> TextPage
     {
+        var explainer = self
+        explainer.hasManualTimeouts = world.options.timeouts == .manual
+        var page = explainer.page(title, of: claims ?? [], in: world)
+        if explainer.hasManualTimeouts {
+            page.lines += ["", say("manual.why", ["key": l10n.key(.campaign)])]
+        }
+        return page
+    }
+
+    private func page(_ title: String, of claims: [ElectionClaim], in world: Simulation) -> TextPage
+    {
         var page = TextPage(title: title, lines: [])
-        for claim in claims ?? [] {
+        for claim in claims {
             switch claim {
             case .node: page.add(line(claim), under: say("why.nodeByNode"))
             case .obstacle:
@@ -72,7 +118,7 @@ package struct ElectionExplainer: Localizing {
             default: page.lines.append(line(claim))
             }
         }
-        let bound: [NodeID] = (claims ?? []).compactMap {
+        let bound: [NodeID] = claims.compactMap {
             guard case .obstacle(_, let obstacle) = $0, case .votedFor = obstacle.reason else {
                 return nil
             }
@@ -94,10 +140,12 @@ package struct ElectionExplainer: Localizing {
         case .nobodyElectable: return say("why.nobodyCanEverWin")
         case .noConnectedMajority: return say("why.noConnectedMajority")
         case .notResent: return say("why.notResent")
-        case .noCandidate: return say("why.nobodyAsksForVotes")
+        case .noCandidate:
+            return say(hasManualTimeouts ? "manual.noCandidate" : "why.nobodyAsksForVotes")
         case .outsiders(let nodes):
             return say("why.outsidersAsk", count: nodes.count, ["nodes": l10n.names(nodes)])
-        case .lostTerm(let term, let votes, let quorum): return lostTerm(votes, in: term, quorum)
+        case .lostTerm(let term, let votes, let quorum):
+            return lostTerm(votes, in: term, quorum) + nextElection
         case .canWin(let campaign):
             let votes = QuorumFormatter(l10n).votesNeeded(campaign.quorum)
             return say(
@@ -117,6 +165,7 @@ package struct ElectionExplainer: Localizing {
                 ? say(
                     "why.noneCanGetVotes",
                     ["names": names, "votes": QuorumFormatter(l10n).votesNeeded(rivals[0].quorum)])
+                    + nextElection
                 : say("why.someCanWin", ["names": names, "winners": l10n.names(winners, most: 9)])
         case .preCandidates(let campaigns):
             return HeadlineFormatter(l10n).candidates(campaigns, canWin: [])
@@ -132,6 +181,9 @@ package struct ElectionExplainer: Localizing {
         default: return line(aboutOneNode: claim)
         }
     }
+
+    /// What follows a term that nobody wins.
+    private var nextElection: String { hasManualTimeouts ? "" : " " + say("why.nextElection") }
 
     private func line(aboutOneNode claim: ElectionClaim) -> String {
         switch claim {
@@ -159,6 +211,8 @@ package struct ElectionExplainer: Localizing {
                     ? "why.doesNotHear"
                     : contact == .resetsTimer ? "why.hearsFromWhichLeads" : "why.hearsAsLearner",
                 ["id": node, "leader": leader, "term": term])
+        case .timer(let node, .zero) where hasManualTimeouts:
+            return say("manual.timerRanOut", ["id": node])
         case .timer(let node, let left):
             return say("why.itsTimerWouldRun", ["id": node, "left": l10n.milliseconds(left)])
         case .cannotCampaign(let node, .notVoter): return say("why.itIsNoVoter", ["id": node])
@@ -210,6 +264,10 @@ package struct ElectionExplainer: Localizing {
         case .notVoter: return say("why.isNoVoterAsItKnows")
         case .leads(let term): return say("why.leadsTerm3", ["term": term])
         case .deposed(let term): return say("why.isStaleLeader", ["term": term])
+        case .follows(let term, let left?) where hasManualTimeouts:
+            let timer: String = say("manual.timerLeft", ["left": l10n.milliseconds(left)])
+            return say("why.followsInTerm", ["term": term]) + " "
+                + (left == .zero ? say("manual.waits") : timer)
         case .follows(let term, let left):
             let timer = left.map { say("why.itsTimerRunsOut", ["left": l10n.milliseconds($0)]) }
             return say("why.followsInTerm", ["term": term]) + " "

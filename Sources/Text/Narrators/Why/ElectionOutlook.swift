@@ -206,6 +206,47 @@ package struct ElectionOutlook {
         return isFree ? nil : .followsLeader(raft.leader, term)
     }
 
+    // MARK: A new election
+
+    /// How each node would fare if it started an election now. Empty if no log is good enough to
+    /// win, which `whyNoLeader` explains.
+    package var chances: [ElectionChance] {
+        guard !world.hasRunningMajority || !world.isNobodyElectable else { return [] }
+        return states.map { ElectionChance(node: $0.id, outcome: chance(of: $0)) }
+    }
+
+    private func chance(of state: NodeState) -> ElectionChance.Outcome {
+        let (id, quorum) = (state.id, world.quorum(of: state.id))
+        guard world.runningNodes.contains(id) else { return .barred(state.isUp ? .frozen : .down) }
+        if state.role == .leader { return .barred(.deposed(state.term ?? 0)) }
+        if let refusal = raft(of: id)?.campaignRefusal { return .cannotCampaign(refusal) }
+        let trial: ElectionTrial? = world.access.map { ElectionTrial(of: id, in: world, $0) }
+        if case .wins = trial?.outcome { return .winsReplay }
+        let obstacles = obstaclesInNextTerm(to: id).filter {
+            trial?.voters.contains($0.voter) != true
+        }
+        let open = quorum.voters.subtracting(NodeSet(obstacles.map(\.voter)))
+        guard quorum.isReached(by: open) else { return .lacksVotes(obstacles) }
+        return switch trial?.outcome {
+        case nil: .allowedByRules
+        case .fails(let event): .losesReplay(event)
+        case .unknown, .wins: .losesReplay(nil)
+        }
+    }
+
+    /// What has become of a candidate's present requests doesn't matter in its next term.
+    private func obstaclesInNextTerm(to id: NodeID) -> [ElectionClaim.Obstacle] {
+        guard states[id.arrayIndex].role != .follower else { return obstacles(to: id) }
+        let term: Term = (states[id.arrayIndex].term ?? 0) + 1
+        let voters: [Node] = world.quorum(of: id).voters.subtracting([id]).compactMap(world.node)
+        return voters.compactMap { voter in
+            let reason: ElectionClaim.Reason? =
+                fault(between: id, and: voter) ?? newerLog(at: voter.id, than: id)
+                ?? veto(of: voter, in: term, to: id)
+            return reason.map { ElectionClaim.Obstacle(voter: voter.id, reason: $0) }
+        }
+    }
+
     // MARK: One node
 
     package func whyNoVictory(of id: NodeID) -> [ElectionClaim] {

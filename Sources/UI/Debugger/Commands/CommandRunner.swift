@@ -6,7 +6,7 @@ package enum CommandOutcome: Sendable {
     /// It ran. The line is nil if attached nodes ran it as a command of their own.
     case done(SessionLine?)
     /// Time passed on attached nodes, until the condition held if there is one.
-    case advanced(until: Condition?)
+    case advanced(until: ConditionStop?)
     /// It asks for a new session, which only the caller can start.
     case newCluster(ClusterPlan)
     /// It doesn't apply to the cluster, or fell short. The reason doesn't name the command.

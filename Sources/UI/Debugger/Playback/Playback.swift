@@ -19,8 +19,8 @@ package struct Playback: Sendable {
     package var readingTimeLeft: Int?
     /// Where jumps came from.
     package var jumps = JumpHistory()
-    /// The message counts before the last step, for conditions such as `sent append`.
-    package var sentBefore = SentCounts()
+    /// The move count before playback's last move, and what `sent` and `changes` compare with.
+    var beforeMove: (moves: Int, baseline: ConditionBaseline) = (0, ConditionBaseline())
     /// Real microseconds that have elapsed but have not been turned into virtual time yet.
     private var unspent: Double = 0
 

@@ -143,13 +143,13 @@ package struct Player: Sendable {
         pace.speed = playback.speed
         pace.isBlind = attached != nil && history.isAtTip
         while let allowance = pacer.allowance(for: &budget, in: history, pace, playback.tempo) {
-            let sent: SentCounts = world.network.sentByKind
+            let before = beforeNextMove
             let isExtended: Bool =
                 pace.isBlind && attached?.extend(&runner, until: allowance.end) == true
             let hasMoved: Bool = isExtended || runner.history?.play(allowance) == true
             pacer.follow(history, after: allowance, budget: &budget)
             if hasMoved {
-                playback.sentBefore = sent
+                playback.beforeMove = before
                 return true
             }
             guard allowance.isClockOnly, world.now == allowance.end else { break }
@@ -163,14 +163,14 @@ package struct Player: Sendable {
         -> VirtualTime?
     {
         if let attached, history.isAtTip {
-            playback.sentBefore = world.network.sentByKind
+            playback.beforeMove = beforeNextMove
             if attached.extend(&runner, until: end) { return world.now }
         }
         guard let due = runner.history?.nextStepTime(), due <= end else {
             runner.history?.advance(to: end)
             return nil
         }
-        playback.sentBefore = world.network.sentByKind
+        playback.beforeMove = beforeNextMove
         if due > world.now {
             runner.history?.advance(to: due)
         } else {
@@ -179,9 +179,13 @@ package struct Player: Sendable {
         return due
     }
 
-    /// Whether a condition holds after the last step.
+    private var beforeNextMove: (moves: Int, baseline: ConditionBaseline) {
+        (history.moves, ConditionBaseline(for: runner.stopCondition, in: world))
+    }
+
+    /// Whether a condition holds after the last step. Only the stop condition may use `changes`.
     package func holds(_ condition: Condition) -> Bool {
-        runner.holds(condition, since: playback.sentBefore)
+        world.holds(condition, since: playback.beforeMove.baseline)
     }
 
     /// Pauses at the stop condition, which has come true, and clears it.
@@ -189,7 +193,8 @@ package struct Player: Sendable {
         playback.isPlaying = false
         findChanges(l10n)
         runner.clearStop()
-        return Notice(l10n.say("notice.stopped", ["condition": condition]))
+        let stop: ConditionStop = history.stop(at: condition, since: playback.beforeMove.moves)
+        return StopFormatter(l10n).notice(stop)
     }
 
     /// Pauses because the recording is full.
@@ -205,24 +210,21 @@ package struct Player: Sendable {
         playback.jumps.leave(history.exactPlace)
         playback.isPlaying = false
         let limit = world.now + Command.patience
-        var held = runner.holds(condition, since: world.network.sentByKind)
+        var watch = ConditionWatch(condition, in: world)
         while let due = runner.history?.nextStepTime(), due <= limit || !history.isAtTip {
-            let sent = world.network.sentByKind
             guard runner.history?.stepForward() == true else { break }
-            let holds = runner.holds(condition, since: sent)
-            if holds, !held {
+            if watch.fires(in: world) {
                 findChanges(l10n)
-                return Notice(
-                    longSpan(since: time, l10n).map {
-                        l10n.say("notice.stoppedAfter", ["condition": condition, "span": $0])
-                    } ?? l10n.say("notice.stopped", ["condition": condition]))
+                return StopFormatter(l10n)
+                    .notice(history.stop(at: condition), after: longSpan(since: time, l10n))
             }
-            held = holds
             if world.verdict.isStopped { break }
         }
         findChanges(l10n)
-        return .error(
-            l10n.say("notice.notWithin", ["condition": condition, "span": Command.patience]))
+        let missed = l10n.say(
+            "notice.notWithin", ["condition": condition, "span": Command.patience])
+        guard world.awaitsManualTimeout else { return .error(missed) }
+        return .error(missed + "; " + l10n.say("manual.notice", ["key": l10n.key(.campaign)]))
     }
 
     /// Runs on to a time that is not before the cursor, and pauses there.

@@ -57,11 +57,19 @@ package enum SearchLimitation: String, CaseIterable, Sendable {
     }
 }
 
+extension FieldReference {
+    fileprivate var isAboutCompaction: Bool {
+        [.first, .truncated, .deleted, .snapshot].contains(name)
+    }
+}
+
 extension Condition {
     fileprivate var isAboutCompaction: Bool {
         switch self {
         case .number(_, let field, _, _): [.first, .truncated, .deleted, .snapshot].contains(field)
-        case .sent(.snapshot), .count(.transfers, _, _): true
+        case .changes(let field): field.isAboutCompaction
+        case .fields(let one, _, let other): one.isAboutCompaction || other.isAboutCompaction
+        case .sent(.snapshot), .sentBetween(.snapshot, _, _), .count(.transfers, _, _): true
         default: false
         }
     }

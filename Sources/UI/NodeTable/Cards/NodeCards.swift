@@ -37,7 +37,9 @@ struct NodeCards {
         drawTermAndVote(of: node, pen, on: &canvas)
         drawIndexes(of: node, pen, on: &canvas)
         drawData(of: node, pen, on: &canvas)
-        if let timer = node.timer, timer.isElection { draw(timer, of: node, pen, on: &canvas) }
+        if let timer = node.timer, timer.isElection, !timer.isWaiting {
+            draw(timer, of: node, pen, on: &canvas)
+        }
         for (slab, plate) in [(card, look.plate), (panel, StyleRole.border)] {
             guard let plate else { continue }
             let area = Rect(

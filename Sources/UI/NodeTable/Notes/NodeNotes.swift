@@ -31,7 +31,7 @@ struct NodeNotes: Localizing {
         }
         // A page's captions refer to these.
         notes += (node.remarks + [node.snapshotContents]).map { Note($0, .text, isVital: true) }
-        notes += sentSnapshots
+        notes += sentSnapshots + waitingTimer
         if let range = node.undeletedEntries {
             let forms: [String] = forms("grid.undeleted", ["range": range.text(scene.glyphs)])
             notes.append(Note(forms, Ink(.noticeWarning)))
@@ -133,10 +133,19 @@ struct NodeNotes: Localizing {
             notes.append(Note(scene.dataFormatter.labeledForms(data.map), .soft))
         }
         if cards.vote == nil, let vote = node.voteText(l10n) { notes.append(Note([vote], .soft)) }
-        if let timer = node.timer, timer.isElection, !scene.isMoving {
-            notes.append(Note(forms("page.timeoutIn", ["left": timer.text(l10n)]), .soft))
+        if let timer = node.timer, timer.isElection, !timer.isWaiting, !scene.isMoving {
+            let left: String = timer.text(l10n)
+            let words = forms(
+                timer.isManual ? "manual.timerLeft" : "page.timeoutIn", ["left": left])
+            notes.append(Note(words, .soft))
         }
         return notes
+    }
+
+    /// With manual timeouts, a timer that has run out waits for the user.
+    private var waitingTimer: [Note] {
+        guard node.timer?.isWaiting == true else { return [] }
+        return [Note(forms("manual.ranOut", ["key": l10n.key(.campaign)]), .soft)]
     }
 
     /// A leader has no election timer. The digits of its other timer would flicker while it plays.

@@ -19,7 +19,7 @@ struct TimerRace {
     var runners: NodeSet {
         guard columns.count >= Self.leastWidth else { return [] }
         return NodeSet(
-            side.filter { scene[$0].timer.map { $0.isElection && !$0.isOffScale } ?? false })
+            side.filter { scene[$0].timer.map { $0.startsElection && !$0.isOffScale } ?? false })
     }
 
     /// - Parameter hasHeading: whether the row above says what the bars are.

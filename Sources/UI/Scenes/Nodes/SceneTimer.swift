@@ -10,6 +10,9 @@ package struct SceneTimer {
     package let longest: Duration
     /// Whether no leader is reachable, and this timer expires before the others on its side.
     package let isFirst: Bool
+    /// Whether it starts no election by itself, and whether it has run out and waits for the user.
+    package let isManual: Bool
+    package let isWaiting: Bool
 
     /// - Returns: nil if the node has no running timer, or if that is unknown.
     init?(of id: NodeID, in cluster: ClusterOverview) {
@@ -17,13 +20,19 @@ package struct SceneTimer {
         let tick = cluster.world.options.tick
         isElection = timer.kind == .election
         left = timer.left
+        isManual = timer.isManual
+        isWaiting = timer.isWaiting
         ticksLeft = Int(clamping: (left.microseconds + tick.microseconds - 1) / tick.microseconds)
         longest = tick * (2 * cluster.world.options.election)
         let hasLeader = cluster.leader(near: id) != nil
         isFirst =
-            isElection && !hasLeader && !cluster.timesOut(beside: id, within: timer.left)
+            isElection && !isManual && !hasLeader
+            && !cluster.timesOut(beside: id, within: timer.left)
             && !cluster.world.isCandidateAboutToGiveUp
     }
+
+    /// Whether the node starts an election when it runs out.
+    package var startsElection: Bool { isElection && !isManual }
 
     /// Whether a script has set it beyond the longest timeout, to keep the node out of elections.
     package var isOffScale: Bool { left > longest }

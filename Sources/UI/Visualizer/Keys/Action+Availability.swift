@@ -85,8 +85,8 @@ private struct Availability: ModelLocalizing {
 
     /// An action that lacks a node is not disabled: it asks for one.
     private var reasonToAct: String? {
+        if action.lacksNode(in: model) { return nil }
         guard let command = action.command(in: model) else {
-            if action.lacksNode(in: model) { return nil }
             return action == .undo && !model.isAmongMessages
                 ? say("disabled.nobodyIsDown") : noMessage
         }

@@ -1,5 +1,5 @@
-import RaftSim
 import Narrators
+import RaftSim
 
 extension Action {
     /// The script command that the action sends to the cluster; nil if it sends none, or
@@ -56,6 +56,10 @@ extension Action {
     /// Whether the action needs a node and has none: none is selected, and there is no leader.
     func lacksNode(in model: Model) -> Bool {
         if self == .transfer { return model.selectedNode == nil }
+        // The leader can't campaign, and several cards may be asking for this key.
+        if self == .campaign, model.world.options.timeouts == .manual {
+            return model.selectedNode == nil
+        }
         guard model.commandTarget == nil else { return false }
         switch self {
         case .fault: return !model.isAmongMessages

@@ -167,7 +167,15 @@ struct ActionMenuViewModel: ModelLocalizing {
             + demonstrations(at: node) + [
                 item("=", say("whatIf.menu"), .action(.whatIf)),
                 item(";", say("whatIf.menuEdit"), .action(.edit)),
-            ]
+            ] + [timeoutsItem]
+    }
+
+    /// Switches between manual and automatic election timeouts.
+    private var timeoutsItem: MenuItem {
+        let isManual: Bool = world.options.timeouts == .manual
+        let setting = OptionSetting(named: "timeouts", .timeouts(isManual ? .auto : .manual))
+        return item(
+            "T", say(isManual ? "manual.menuOff" : "manual.menuOn"), .command(.set([setting])))
     }
 
     /// What a node can become: a voter, a learner, or neither.

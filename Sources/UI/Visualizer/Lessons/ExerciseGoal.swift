@@ -91,7 +91,11 @@ struct ExerciseGoal: Sendable {
         let here = player.history.place
         checked = here
         let found: Int? =
-            if player.playback.isPlaying, here.moves == first {
+            if condition.asksAboutMove {
+                // What a move has done shows only against the cluster before it.
+                player.history.firstMove(
+                    of: here.branch, from: max(first - 1, place.moves), where: condition)
+            } else if player.playback.isPlaying, here.moves == first {
                 player.holds(condition) ? first : nil
             } else {
                 player.history.firstMove(

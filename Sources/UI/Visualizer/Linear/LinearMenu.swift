@@ -84,7 +84,7 @@ extension LinearApp {
     /// Lists what can be done to the selected message or node.
     mutating func offerActions() -> [String] {
         // Scripts choose by number, so the items that the screen moves up stay at the end here.
-        let (items, last) = (model.menu, ActionMenuViewModel.lectureKeys)
+        let (items, last) = (model.menu, ActionMenuViewModel.lectureKeys + "T")
         let ordered =
             items.filter { !last.contains($0.key) } + items.filter { last.contains($0.key) }
         choices = ordered.map { item in

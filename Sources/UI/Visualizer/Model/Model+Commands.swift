@@ -143,6 +143,8 @@ extension Model {
         let (branch, parent) = (history.current, history.branch.name)
         let (options, requestCount) = (world.options, world.requests.count)
         let echo = l10n.withDisplayNames(echo ?? line.description)
+        let delivery = OrderedDelivery(line.script, in: world)
+        let (oldStop, origin) = (runner.stopCondition, history.moves)
         guard let outcome = player.run(line, with: commands) else { return }
         if world.requests.count > requestCount, case .propose = line.script {
             why.request = world.requests.count
@@ -154,10 +156,13 @@ extension Model {
         }
         switch outcome {
         case .done(let line):
+            let detail: String? =
+                delivery?.sentence(l10n) ?? describeStop(line, replacing: oldStop, after: origin)
             confirm(line, text: echo, branchedFrom: history.current > branch ? parent : nil)
-        case .advanced(let condition):
+            if let detail { extendNotice(with: detail, after: echo) }
+        case .advanced(let stop):
             pause()
-            if let condition { showNotice(l10n.say("notice.stopped", ["condition": condition])) }
+            if let stop { showNotice(StopFormatter(l10n).notice(stop)) }
         case .newCluster(let plan): restart(typed: plan)
         case .refused(let reason): showNotice(reason, of: echo, isError: true)
         case .failed(let message): showError(message)
@@ -215,6 +220,30 @@ extension Model {
         return false
     }
 
+    /// Adds to the confirmation of a line, which is just its echo unless it has started a branch.
+    private mutating func extendNotice(with detail: String, after echo: String) {
+        guard let text = input.notice?.text, text != echo else {
+            return showNotice(detail, of: echo)
+        }
+        showNotice("\(text); \(detail)")
+    }
+
+    /// What `stop when` has replaced, or why `run until` has stopped if its line doesn't tell.
+    /// - Parameter origin: the move count before the line ran.
+    private func describeStop(_ line: SessionLine?, replacing old: Condition?, after origin: Int)
+        -> String?
+    {
+        switch line?.command {
+        case .stopWhen(let new):
+            StopFormatter(l10n).confirmation(of: new, replacing: old, in: world)
+        case .runUntil(let condition, _)
+        where history.moves > origin
+            && (condition.asksAboutMove || condition.alternatives.count > 1):
+            StopFormatter(l10n).reason(history.stop(at: condition))
+        default: nil
+        }
+    }
+
     /// Confirms what a line did. Most lines are just echoed.
     private mutating func confirm(_ line: SessionLine?, text: String, branchedFrom parent: String?)
     {
@@ -224,6 +253,8 @@ extension Model {
         case (.narration(.look(let target)), _, _) where line?.moment == nil:
             look(at: target)
             showNotice(text)
+        case (.timers, _, _) where world.options.timeouts == .manual && parent == nil:
+            showNotice(l10n.say("manual.notice", ["key": l10n.key(.campaign)]), of: text)
         case (.timers(.align), let leader?, _):
             let keys = (l10n.key(.fault), l10n.key(.alignTimers))
             showNotice(
@@ -233,7 +264,6 @@ extension Model {
             showNotice(l10n.say("notice.wentOn", ["invariant": l10n.name(violation.invariant)]))
         case (.goOn, _, .found) where parent == nil: showNotice(l10n.say("live.wentOn"))
         case (.branch, _, _): showNotice(text)
-        case (.stopWhen, _, _): showNotice(l10n.say("notice.stopArmed"), of: text)
         default:
             let text =
                 line.flatMap { PartialCompaction($0.command, in: world) }?.sentence(l10n) ?? text

@@ -1,3 +1,4 @@
+import Debugger
 import Narrators
 import RaftSim
 import TerminalUI
@@ -185,7 +186,7 @@ extension Model {
             return showError(l10n.say("notice.neverBefore", ["condition": condition]))
         }
         jump(toMove: found)
-        showPosition("\(condition)")
+        showPosition(StopFormatter(l10n).reason(history.stop(at: condition)))
     }
 
     mutating func jump(to mark: Mark) {

@@ -64,6 +64,8 @@ extension Model {
         let play = l10n.key(.playOrPause)
         let forms =
             switch reason {
+            case _ where reason != .onlyDetails && world.awaitsManualTimeout:
+                l10n.forms("manual.notice", ["key": l10n.key(.campaign)])
             case .nothingLeft: l10n.forms("notice.nothingHappens")
             case .idle:
                 l10n.forms(

@@ -159,6 +159,9 @@ struct StatusLine: ModelLocalizing {
         var parts: [Part] = texts.compactMap(\.self).map {
             Part(forms: [" \($0) "], style: .invariantBroken, modifiers: .bold, place: .warning)
         }
+        if model.world.options.timeouts == .manual {
+            parts.append(Part(forms: forms("manual.status"), style: .text, place: .setting))
+        }
         if let condition = model.runner.stopCondition {
             let text: String = TextMetrics.truncated(
                 l10n.withDisplayNames(say("status.stopsWhen", ["condition": condition])),

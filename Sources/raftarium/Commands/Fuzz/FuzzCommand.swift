@@ -22,6 +22,9 @@ struct FuzzCommand: ParsableCommand, ValidatedCommand {
     @Option(help: .say("cli.fuzz.rules"))
     var rules = RuleSet.default
 
+    @Option(help: .say("cli.fuzz.timeouts"))
+    var timeouts = TimeoutMode.auto
+
     @Flag(help: .say("cli.fuzz.print"))
     var print = false
 
@@ -69,6 +72,9 @@ struct FuzzCommand: ParsableCommand, ValidatedCommand {
         try reject(
             say("cli.fuzz.badRules"),
             if: rules != .default && (texts || crashSweep != nil || clusterTest != nil))
+        try reject(
+            say("cli.fuzz.badTimeouts"),
+            if: timeouts == .manual && (texts || score || crashSweep != nil || clusterTest != nil))
     }
 
     func run() throws {
@@ -154,7 +160,7 @@ struct FuzzCommand: ParsableCommand, ValidatedCommand {
         ParallelExecutor.threads(threads).mapUntilInterrupted(jobs: count) { index in
             FuzzCase(
                 seed: start + UInt64(index), bugs: bug, nodes: nodeCount,
-                members: members ? true : nil, rules: rules
+                members: members ? true : nil, rules: rules, timeouts: timeouts
             ).run(lastEvents: events)
         }
     }
@@ -176,7 +182,9 @@ struct FuzzCommand: ParsableCommand, ValidatedCommand {
             printOut("  " + say("cli.fuzz.seedFailed", ["seed": failure.seed, "reason": reason]))
             let bugs = bug.map { " --bug \($0.name)" }.joined()
             let size = (nodes == "5" ? "" : " --nodes \(nodes)") + (members ? " --members" : "")
-            let preset = rules == .default ? "" : " --rules \(rules.rawValue)"
+            let preset =
+                (rules == .default ? "" : " --rules \(rules.rawValue)")
+                + (timeouts == .auto ? "" : " --timeouts \(timeouts.rawValue)")
             printOut("    raftarium fuzz --seeds \(failure.seed)\(bugs)\(size)\(preset) --print")
         }
     }
@@ -224,6 +232,8 @@ extension SeedRange: ExpressibleByArgument {
         guard last < .max else { return nil }
     }
 }
+
+extension TimeoutMode: ExpressibleByArgument {}
 
 extension Bug: ExpressibleByArgument {
     public init?(argument: String) { self.init(name: argument) }

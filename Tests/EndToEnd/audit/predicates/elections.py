@@ -16,6 +16,7 @@ def _candidate(s: Sentence, truth: Truth) -> Node:
         "why.asksAboutTerm",
         "why.followsInTerm",
         "why.cannotWin",
+        "chance.lacksVotes",
     )
     return truth.nodes[about.subject]
 
@@ -165,7 +166,7 @@ def no_voter_reaches_a_quorum(s: Sentence, truth: Truth) -> bool:
     return not any(truth.reaches_quorum(id) for id in voters if truth.nodes[id].is_voter)
 
 
-@claim("why.nobodyAsksForVotes")
+@claim("why.nobodyAsksForVotes", "manual.noCandidate")
 def nobody_campaigns(s: Sentence, truth: Truth) -> bool:
     return not any(truth.nodes[id].is_campaigning for id in truth.now.running)
 
@@ -260,6 +261,16 @@ def wins_a_replay(s: Sentence, truth: Truth) -> bool:
     return _term_won_in_trial(s["id"], truth) == s["term"]
 
 
-@claim("why.failsTrial")
+@claim("why.failsTrial", "chance.lacksVotes")
 def loses_a_replay(s: Sentence, truth: Truth) -> bool:
     return _term_won_in_trial(s["id"], truth) is None
+
+
+@claim("chance.wins")
+def each_wins_a_replay(s: Sentence, truth: Truth) -> bool:
+    return all(_term_won_in_trial(id, truth) is not None for id in s.ids("nodes"))
+
+
+@claim("chance.nobody")
+def nobody_wins_a_replay(s: Sentence, truth: Truth) -> bool:
+    return all(_term_won_in_trial(id, truth) is None for id in truth.now.running)

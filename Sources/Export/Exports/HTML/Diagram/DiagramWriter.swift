@@ -85,7 +85,7 @@ struct DiagramWriter {
             "isViolator", world.violation?.node == node.id || world.violation?.other == node.id)
         json.objects("fields", of: labeler.fields(of: node)) { $1.write(to: &$0) }
         json.objects("notes", of: labeler.notes(on: node)) { $1.write(to: &$0) }
-        guard let timer = node.timer, timer.isElection else { return }
+        guard let timer = node.timer, timer.startsElection else { return }
         json.object("timer") { json in
             json.time("endsAt", world.now + timer.left)
             json.time("longest", VirtualTime.start + timer.longest)

@@ -33,7 +33,9 @@ package struct OutcomeFormatter: Localizing {
         let open = sides.runs.filter { !$0.isSettled }
         let names = l10n.series(open.map(\.name))
         var lines: [String] = []
-        if let run = open.first {
+        if !open.isEmpty, open.allSatisfy(\.end.awaitsManualTimeout) {
+            lines.append(say("manual.unsettled", count: open.count, ["names": names]))
+        } else if let run = open.first {
             let isTen =
                 run.end.access != nil && open.allSatisfy { $0.end.now >= $0.tip + $0.patience }
             let (count, time) = (open.count, l10n.time(run.end.now))

@@ -19,7 +19,10 @@ package enum HelpTopic: String, Sendable, CaseIterable {
         case .commands: Grammar.table.map { "\($0.usage): \(HelpFormatter(l10n).help($0))" }
         case .conditions:
             ConditionRow.table.map { "\($0.usage): \(HelpFormatter(l10n).help($0))" }
-                + [l10n.say("help.conditions.field"), l10n.say("help.conditions.joined")]
+                + [
+                    l10n.say("help.conditions.field"), l10n.say("help.conditions.fields"),
+                    l10n.say("help.conditions.changes"), l10n.say("help.conditions.joined"),
+                ]
         case .options:
             OptionRow.table.map { "\($0.name)=\($0.defaultText): \(HelpFormatter(l10n).help($0))" }
         case .bugs:
