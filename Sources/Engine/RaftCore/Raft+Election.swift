@@ -95,12 +95,14 @@ extension Raft {
 
     /// Starts an election now, as if the election timer had fired. Has no effect on a leader.
     public mutating func campaign() {
-        // This call stands in for the held timer, which a pre-vote would otherwise leave run out.
-        if options.holdsElectionTimer, campaignRefusal == nil {
-            electionElapsed = 0
-            causes.timer = causes.present
+        guard options.holdsElectionTimer, campaignRefusal == nil else {
+            return campaign(reason: .campaignOrdered)
         }
-        campaign(reason: .campaignOrdered)
+        let hasRunOut = electionElapsed >= electionTimeout
+        // This call stands in for the held timer, which a pre-vote would otherwise leave run out.
+        electionElapsed = 0
+        causes.timer = causes.present
+        campaign(reason: hasRunOut ? .manualTimeout : .campaignOrdered)
     }
 
     /// Why `campaign` would not start an election now; nil if it would.

@@ -90,7 +90,7 @@ struct StagingTests {
             """)
         let lines = whyNot(model)
         #expect(lines.contains("Node by node:"))
-        #expect(lines.contains("n3 could win, as a replay shows. Select it and press e."))
+        #expect(lines.contains("n3 could win, as a replay shows."))
         for loser in ["n4", "n5"] {
             let line = try #require(lines.first { $0.hasPrefix("\(loser) could not win") })
             #expect(line.contains("n3 has a more up-to-date log") && line.contains("n2 is down"))
@@ -99,6 +99,23 @@ struct StagingTests {
             var copy = model
             press("\(node)e:run 100ms\n", on: &copy)
             #expect((copy.world.leader != nil) == (node == 3))
+        }
+    }
+
+    @Test("W says that a node which is only behind in terms could get the votes later")
+    func laterTerm() {
+        let model = leaderless(
+            "isolate n5\ncampaign n2\nrun until n2.role == leader\ncrash n2\nheal")
+        let line = whyNot(model).first { $0.hasPrefix("n5 could not win term 2") }
+        #expect(line?.hasSuffix("In a later term, n3 and n4 could vote again.") == true)
+    }
+
+    @Test("an election is called early only while the timer is still running")
+    func early() {
+        for (wait, isEarly) in [("1ms", true), ("1s", false)] {
+            let model = leaderless("run \(wait)\ncampaign n2")
+            let start = eventSentences(of: model).last { $0.contains("becomes a candidate") }
+            #expect(start?.contains("early") == isEarly)
         }
     }
 

@@ -149,6 +149,8 @@ public enum RoleReason: UInt8, Sendable, CaseIterable {
     case transferred
     /// The leader is no longer a voter.
     case removed
+    /// Its election timer had run out and was waiting when it was told to campaign.
+    case manualTimeout
 }
 
 /// Why a node did not start an election.
@@ -182,7 +184,7 @@ extension RoleReason {
         switch self {
         case .started: .restartKeepsHardState
         case .electionTimeout: .campaignAfterSilence
-        case .campaignOrdered: .campaignOnOrder
+        case .campaignOrdered, .manualTimeout: .campaignOnOrder
         case .preVoteWon: .preVote
         case .voteWon, .voteLost: .majority
         case .higherTerm: .higherTermWins

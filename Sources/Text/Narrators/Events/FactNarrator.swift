@@ -217,6 +217,7 @@ package struct FactNarrator: Localizing {
             switch change.reason {
             case .electionTimeout where isAsking: "preVoteTimeout"
             case .campaignOrdered where isAsking: "preVoteOrdered"
+            case .manualTimeout where isAsking: "preVoteManual"
             case .voteLost where hasLostPreVote: "preVoteLost"
             case .higherTerm where change.isStepDown: "stepsDown"
             case .higherTerm where change.leader != .none: "higherTermLeader"

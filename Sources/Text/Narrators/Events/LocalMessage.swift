@@ -10,7 +10,8 @@ enum LocalMessage: String {
     init?(_ kind: Event.Kind) {
         switch kind {
         case .fact(.election(.roleChanged(let change)))
-        where [.electionTimeout, .campaignOrdered, .transferred].contains(change.reason):
+        where [.electionTimeout, .campaignOrdered, .manualTimeout, .transferred].contains(
+            change.reason):
             self = .hup
         case .fact(.election(.campaignRefused)): self = .hup
         case .timer(.heartbeatDue), .order(.beatOrdered): self = .beat

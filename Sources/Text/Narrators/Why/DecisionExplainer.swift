@@ -136,7 +136,7 @@ package struct DecisionExplainer: Localizing {
         switch change.reason {
         case .started:
             return WhyStep("", say("why.startsAsAFollower", ["node": node, "term": term]))
-        case .electionTimeout, .campaignOrdered:
+        case .electionTimeout, .campaignOrdered, .manualTimeout:
             let asked = change.to == .preCandidate ? term + 1 : term
             return WhyStep(
                 change.reason == .electionTimeout ? say("why.timer") : "",

@@ -55,7 +55,7 @@ package struct DepartureExplainer: Localizing {
         case .higherTerm where !change.isStepDown && !isTimerDue && !world.follows(.fewTimerResets):
             say("why.timerResetByTerm", ["author": author])
         case .voteLost where change.from == .candidate: say("departure.givesUp", ["author": author])
-        case .electionTimeout, .campaignOrdered:
+        case .electionTimeout, .campaignOrdered, .manualTimeout:
             change.to == .candidate && !world.follows(.ownVoteAtOnce)
                 ? say("departure.ownVote") : nil
         case .voteWon where world.options.noop: say("departure.noOp", ["author": author])

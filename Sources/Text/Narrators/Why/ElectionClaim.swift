@@ -63,6 +63,16 @@ package enum ElectionClaim: Sendable {
         package let voter: NodeID
         package let reason: Reason
 
+        var isNewerLog: Bool { if case .moreUpToDate = reason { true } else { false } }
+
+        /// Whether it ends once the candidate asks in a late enough term.
+        var endsInLaterTerm: Bool {
+            switch reason {
+            case .laterTerm, .votedFor, .followsLeader: true
+            default: false
+            }
+        }
+
         var isLoss: Bool {
             switch reason {
             case .requestLost, .replyLost, .voteLost: true
@@ -101,8 +111,9 @@ package struct ElectionChance: Sendable {
         /// It is not running, or still believes that it leads.
         case barred(ElectionClaim.Standing)
         case cannotCampaign(CampaignRefusal)
-        /// Without these voters, it has no majority.
-        case lacksVotes([ElectionClaim.Obstacle])
+        /// Without these voters, it has no majority in its next term.
+        /// - Parameter later: those that only the term stops, if they would make a majority.
+        case lacksVotes(Term, [ElectionClaim.Obstacle], later: NodeSet)
         /// With the event that ends its campaign; nil if the replay ends first.
         case losesReplay(Event?)
     }

@@ -41,11 +41,9 @@ package struct ElectionExplainer: Localizing {
     package func whyNoLeader(in world: Simulation) -> TextPage {
         if let page = world.nodes.compactMap({ unpromoted($0.id, in: world) }).first { return page }
         let outlook = ElectionOutlook(world)
-        var page = page(say("why.whyNobodyLeads2"), outlook?.whyNoLeader, in: world)
-        for line in lines(about: outlook?.chances ?? []) {
-            page.add(line, under: say("chance.heading"))
-        }
-        return page
+        return page(
+            say("why.whyNobodyLeads2"), outlook?.whyNoLeader, chances: outlook?.chances ?? [],
+            in: world)
     }
 
     /// Who could win, and then why each of the others could not.
@@ -59,9 +57,12 @@ package struct ElectionExplainer: Localizing {
             case .allowedByRules: allowed.insert(node)
             case .barred(let standing): others.append(line(.node(node, standing)) + ".")
             case .cannotCampaign(let refusal): others.append(line(.cannotCampaign(node, refusal)))
-            case .lacksVotes(let obstacles):
-                let reasons = obstacles.map { clause($0, to: node) }.joined(separator: "; ")
-                others.append(say("chance.lacksVotes", ["id": node, "reasons": reasons]))
+            case .lacksVotes(let term, let obstacles, let later):
+                let reasons: String = summary(of: obstacles, to: node)
+                let retry =
+                    later.isEmpty ? [] : [say("why.laterTry", ["nodes": l10n.series(later)])]
+                let loss = say("chance.lacksVotes", ["id": node, "term": term, "reasons": reasons])
+                others.append(([loss] + retry).joined(separator: " "))
             case .losesReplay(let event?): others.append(line(.failsTrial(node, event)))
             case .losesReplay(nil): others.append(say("chance.noMajority", ["id": node]))
             }
@@ -70,10 +71,17 @@ package struct ElectionExplainer: Localizing {
             return [say("chance.allowed", ["nodes": l10n.series(allowed)])] + others
         }
         guard !replayed.isEmpty else { return [say("chance.nobody")] + others }
-        let winners: String = say(
-            "chance.wins", count: replayed.count,
-            ["nodes": l10n.series(replayed), "key": l10n.key(.campaign)])
-        return [winners] + others
+        return [say("chance.wins", count: replayed.count, ["nodes": l10n.series(replayed)])]
+            + others
+    }
+
+    /// Several more up-to-date logs share one clause.
+    private func summary(of obstacles: [ElectionClaim.Obstacle], to candidate: NodeID) -> String {
+        let ahead = NodeSet(obstacles.filter(\.isNewerLog).map(\.voter))
+        let isShared: Bool = ahead.count > 1
+        let shared = isShared ? [say("chance.newerLogs", ["nodes": l10n.series(ahead)])] : []
+        let own = obstacles.filter { !isShared || !$0.isNewerLog }.map { clause($0, to: candidate) }
+        return (shared + own).joined(separator: "; ")
     }
 
     package func whyNoVictory(of id: NodeID, in world: Simulation) -> TextPage {
@@ -89,11 +97,14 @@ package struct ElectionExplainer: Localizing {
         return TextPage(title: say("why.whatNeedsToLead2", ["id": id]), lines: [line])
     }
 
-    private func page(_ title: String, _ claims: [ElectionClaim]?, in world: Simulation) -> TextPage
-    {
+    private func page(
+        _ title: String, _ claims: [ElectionClaim]?, chances: [ElectionChance] = [],
+        in world: Simulation
+    ) -> TextPage {
         var explainer = self
         explainer.hasManualTimeouts = world.options.timeouts == .manual
         var page = explainer.page(title, of: claims ?? [], in: world)
+        for line in lines(about: chances) { page.add(line, under: say("chance.heading")) }
         if explainer.hasManualTimeouts {
             page.lines += ["", say("manual.why", ["key": l10n.key(.campaign)])]
         }

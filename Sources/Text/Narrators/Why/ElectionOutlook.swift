@@ -226,7 +226,12 @@ package struct ElectionOutlook {
             trial?.voters.contains($0.voter) != true
         }
         let open = quorum.voters.subtracting(NodeSet(obstacles.map(\.voter)))
-        guard quorum.isReached(by: open) else { return .lacksVotes(obstacles) }
+        guard quorum.isReached(by: open) else {
+            // In Figure 8, the node that overwrites the entry wins only at its second attempt.
+            let later = NodeSet(obstacles.filter(\.endsInLaterTerm).map(\.voter))
+            let mayWinLater: Bool = quorum.isReached(by: open.union(later))
+            return .lacksVotes((state.term ?? 0) + 1, obstacles, later: mayWinLater ? later : [])
+        }
         return switch trial?.outcome {
         case nil: .allowedByRules
         case .fails(let event): .losesReplay(event)

@@ -222,10 +222,12 @@ extension Model {
 
     /// Adds to the confirmation of a line, which is just its echo unless it has started a branch.
     private mutating func extendNotice(with detail: String, after echo: String) {
-        guard let text = input.notice?.text, text != echo else {
+        if let text = input.notice?.text, text != echo { return showNotice("\(text); \(detail)") }
+        // A long detail takes several rows anyway, so cutting the echo for it would gain nothing.
+        guard TextMetrics.width(detail, glyphs: glyphs) > size.width / 2 else {
             return showNotice(detail, of: echo)
         }
-        showNotice("\(text); \(detail)")
+        showNotice(TextMetrics.truncated(echo, columns: size.width, glyphs: glyphs) + ": " + detail)
     }
 
     /// What `stop when` has replaced, or why `run until` has stopped if its line doesn't tell.

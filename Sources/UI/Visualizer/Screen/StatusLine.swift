@@ -160,7 +160,7 @@ struct StatusLine: ModelLocalizing {
             Part(forms: [" \($0) "], style: .invariantBroken, modifiers: .bold, place: .warning)
         }
         if model.world.options.timeouts == .manual {
-            parts.append(Part(forms: forms("manual.status"), style: .text, place: .setting))
+            parts.append(Part(forms: forms("manual.status"), style: .text, place: .cluster))
         }
         if let condition = model.runner.stopCondition {
             let text: String = TextMetrics.truncated(

@@ -179,6 +179,12 @@ def has_a_more_up_to_date_log(s: Sentence, truth: Truth) -> bool:
     )
 
 
+@claim("chance.newerLogs")
+def have_more_up_to_date_logs(s: Sentence, truth: Truth) -> bool:
+    own = _candidate(s, truth).last
+    return all(truth.nodes[id].last.is_more_up_to_date_than(own) for id in s.ids("nodes"))
+
+
 @claim("why.logSupport")
 def have_no_more_up_to_date_log(s: Sentence, truth: Truth) -> bool:
     node = truth.nodes[s["id"]]

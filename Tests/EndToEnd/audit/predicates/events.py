@@ -17,6 +17,7 @@ narrates(
     to="candidate",
     reason="electionTimeout",
 )
+narrates("fact.role.manualTimeout", "roleChanged", "node term", reason="manualTimeout")
 narrates("fact.role.campaignOrdered", "roleChanged", "node term", to="candidate")
 narrates("fact.role.preVoteTimeout", "roleChanged", to="precandidate", reason="electionTimeout")
 narrates("fact.role.preVoteWon", "roleChanged", "node term", to="candidate", from_="precandidate")
