@@ -13,8 +13,8 @@ struct AttachedWatchpointTests {
             ("n2.match > 0", "n2.match changed from 0 to 1"),
         ])
     func stop(condition: String, reason: String) throws {
-        let isAboutLog = condition.contains("match")
-        let screen = try AttachedScreen(after: isAboutLog ? "elect n1; propose n1" : "timeout n1")
+        let proposal = condition.contains("match") ? "; elect; propose n1" : ""
+        let screen = try AttachedScreen(after: "timeout n1" + proposal)
         screen.type("stop when \(condition)")
         screen.press("c")
         #expect(screen.notice.hasPrefix("stopped") && screen.notice.contains(reason))

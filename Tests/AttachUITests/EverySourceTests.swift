@@ -1,4 +1,3 @@
-@testable import SideViews
 import Exports
 import Narrators
 import RaftSim
@@ -6,6 +5,7 @@ import TerminalUI
 import TestSupport
 import Testing
 
+@testable import SideViews
 @testable import Visualizer
 
 @Suite("Simulated, attached and logged clusters")

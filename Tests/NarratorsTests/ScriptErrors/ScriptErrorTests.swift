@@ -330,12 +330,12 @@ struct ScriptErrorTests {
                 "expect n2.trem == 3",
                 #"11: "trem" is not a node field; expected one of role, term, "#
                     + "commit, applied, first, last, truncated, deleted, snapshot, "
-                    + "vote, lead, alive; "
+                    + "vote, lead, alive, match, next; "
                     + #"did you mean "term"?"#
             ),
             (
                 "expect n2.term = 3",
-                #"16: "=" is not valid here; expected one of ==, !=, <, <=, > or >="#
+                #"16: "=" is not valid here; expected ==, !=, <, <=, >, >= or changes"#
             ),
             (
                 "expect n2.role == leadr",
@@ -343,7 +343,7 @@ struct ScriptErrorTests {
                     + "follower, precandidate, candidate, leader, down; "
                     + #"did you mean "leader"?"#
             ),
-            ("expect n2.vote < n1", #"16: "<" is not valid here; expected == or !="#),
+            ("expect n2.vote < n1", #"16: "<" is not valid here; expected ==, != or changes"#),
             (
                 "expect n2.vote == nobody",
                 #"19: "nobody" is not a node; "#

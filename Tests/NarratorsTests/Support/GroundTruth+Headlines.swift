@@ -1,5 +1,5 @@
-import TestSupport
 import RaftSim
+import TestSupport
 
 @testable import Narrators
 

@@ -32,7 +32,8 @@ struct GrammarTests {
     func defaults() {
         let text = OptionRow.table.map { "\($0.name)=\($0.defaultText)" }
         let expected = """
-            tick=10ms heartbeat=5 election=15 latency=2ms..8ms loss=0% duplicate=0% bandwidth=0 \
+            tick=10ms heartbeat=5 election=15 timeouts=auto \
+            latency=2ms..8ms loss=0% duplicate=0% bandwidth=0 \
             corrupt=0% ordered=off disk=1ms..2ms async=off writes=1 prevote=off checkquorum=off \
             sticky=off resend=off noop=on forward=on reads=quorum stepdown=off destroy=off \
             sessions=on remember=10000 entries=64 inflight=256 gc-limit=32 gc-tick=100ms \

@@ -37,7 +37,8 @@ struct WatchpointTests {
             .role: node.role, .term: node.term, .commit: node.commit, .applied: node.applied,
             .first: node.log.firstIndex, .last: node.log.lastIndex, .truncated: node.log.base.index,
             .deleted: node.deleted, .snapshot: node.snapshot.index, .vote: node.vote,
-            .lead: node.leader, .alive: node.isAlive, .match: progress?.match, .next: progress?.next,
+            .lead: node.leader, .alive: node.isAlive, .match: progress?.match,
+            .next: progress?.next,
         ]
         return String(describing: values[name])
     }
@@ -65,8 +66,10 @@ struct WatchpointTests {
     @Test(
         "a condition holds or not after n1's election",
         arguments: [
-            ("n1.term == n2.term", true), ("n1.term > n3.term", true), ("n3.term >= n1.term", false),
-            ("n1.vote == n2.vote", true), ("n1.role != n2.role", true), ("n1.lead == n3.lead", false),
+            ("n1.term == n2.term", true), ("n1.term > n3.term", true),
+            ("n3.term >= n1.term", false),
+            ("n1.vote == n2.vote", true), ("n1.role != n2.role", true),
+            ("n1.lead == n3.lead", false),
             ("n2.match == 1 and n2.next == 2", true), ("n3.match > 0", false),
             ("n2.match == leader.last", true), ("n3.match < n2.match", true),
             ("sent MsgVote from n1", true), ("sent MsgVote from n2", false),

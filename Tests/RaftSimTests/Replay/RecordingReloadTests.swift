@@ -49,7 +49,8 @@ struct RecordingReloadTests {
             .map { "\($0.name)=\($0.text(in: .firstRecordingDefaults))" }
         #expect(
             said == [
-                "tick=10ms", "heartbeat=5", "election=15", "latency=2ms..8ms", "loss=0%",
+                "tick=10ms", "heartbeat=5", "election=15", "timeouts=auto",
+                "latency=2ms..8ms", "loss=0%",
                 "duplicate=0%", "bandwidth=0", "corrupt=0%", "ordered=off", "disk=1ms..2ms",
                 "async=off", "writes=1", "prevote=off", "checkquorum=off", "sticky=off",
                 "resend=off", "noop=on", "forward=on",

@@ -10,7 +10,8 @@ import Testing
 struct StagingTests {
     /// Words with which the screen announces an election.
     private static let promises = [
-        "expires first", "timeout in", "until its election timeout", "runs out in", "to expire",
+        "expires first", "timeout in", "until its election timeout", "runs out in",
+        "timers to expire",
         "next node to time out", "time out together", "expires next",
     ]
 

@@ -50,7 +50,8 @@ struct StopConditionTests {
         press(":stop when n2.term == 1 or n2.commit changes\nc", on: &model)
         #expect(notice(after: "c", on: &model) == "stopped: n2.commit changed from 0 to 1")
         let moves = model.history.moves
-        #expect(notice(after: ":run 50ms\nC", on: &model).hasPrefix("n2.commit changed from 0 to 1"))
+        #expect(
+            notice(after: ":run 50ms\nC", on: &model).hasPrefix("n2.commit changed from 0 to 1"))
         #expect(model.history.moves == moves)
         #expect(notice(after: "C", on: &model).hasPrefix("n2.term == 1 (n2.term changed from 0"))
     }

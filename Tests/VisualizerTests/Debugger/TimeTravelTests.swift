@@ -132,7 +132,7 @@ struct TimeTravelTests {
         #expect(model.history.moves == elected - 1 && model.world.leader == nil)
         press("c", on: &model)
         #expect(model.history.moves == elected)
-        #expect(model.input.notice?.text == "stopped: leader")
+        #expect(model.input.notice?.text == "stopped: leader (leader changed from none to n3)")
         press("G:back until committed 2\n", on: &model)
         let condition = Condition.committed(2)
         #expect(model.runner.holds(condition, since: SentCounts()))

@@ -1,5 +1,5 @@
-import RaftSim
 import Narrators
+import RaftSim
 import TerminalUI
 import TestSupport
 import Testing
@@ -157,7 +157,7 @@ struct AppTests {
         model.perform("stop when leader")
         for _ in 0..<200 { model.elapse(microseconds: 100_000) }
         #expect(!model.playback.isPlaying)
-        #expect(model.input.notice?.text == "stopped: leader")
+        #expect(model.input.notice?.text == "stopped: leader (leader changed from none to n3)")
     }
 
     @Test(

@@ -163,7 +163,7 @@ extension SessionRunner {
         recordNarration(item)
     }
 
-    /// What `expect` compares with: the last mark, or else the start. Only `changes` needs a replay.
+    /// What `expect` compares with: the last mark, or the start. Only `changes` needs a replay.
     private mutating func baselineAtMark(for condition: Condition, on branch: BranchID)
         -> ConditionBaseline
     {

@@ -57,12 +57,13 @@ package struct ElectionExplainer: Localizing {
             case .allowedByRules: allowed.insert(node)
             case .barred(let standing): others.append(line(.node(node, standing)) + ".")
             case .cannotCampaign(let refusal): others.append(line(.cannotCampaign(node, refusal)))
+            case .lacksVotes(_, let obstacles, []):
+                let reasons: String = summary(of: obstacles, to: node)
+                others.append(say("chance.lacksVotes", ["id": node, "reasons": reasons]))
             case .lacksVotes(let term, let obstacles, let later):
                 let reasons: String = summary(of: obstacles, to: node)
-                let retry =
-                    later.isEmpty ? [] : [say("why.laterTry", ["nodes": l10n.series(later)])]
-                let loss = say("chance.lacksVotes", ["id": node, "term": term, "reasons": reasons])
-                others.append(([loss] + retry).joined(separator: " "))
+                let loss = say("chance.lacksTerm", ["id": node, "term": term, "reasons": reasons])
+                others.append(loss + " " + say("why.laterTry", ["nodes": l10n.series(later)]))
             case .losesReplay(let event?): others.append(line(.failsTrial(node, event)))
             case .losesReplay(nil): others.append(say("chance.noMajority", ["id": node]))
             }

@@ -25,7 +25,9 @@ package struct StopFormatter: Localizing {
     }
 
     private func text(of part: ConditionStop.Part) -> String {
-        let isComparison: Bool = part.values.count <= Self.operandCount
+        // "no leader" has no operand, and its unchanged value would only repeat it.
+        let isComparison: Bool =
+            part.values.count <= Self.operandCount && part.condition != .not(.leader)
         let values: [String] = part.values.filter { $0.hasChanged || isComparison }.map(text)
         if case .changes = part.condition, let change = values.first { return change }
         let details: [String] = values + part.messages.map(text)

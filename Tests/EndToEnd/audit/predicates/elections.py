@@ -17,6 +17,7 @@ def _candidate(s: Sentence, truth: Truth) -> Node:
         "why.followsInTerm",
         "why.cannotWin",
         "chance.lacksVotes",
+        "chance.lacksTerm",
     )
     return truth.nodes[about.subject]
 
@@ -267,7 +268,7 @@ def wins_a_replay(s: Sentence, truth: Truth) -> bool:
     return _term_won_in_trial(s["id"], truth) == s["term"]
 
 
-@claim("why.failsTrial", "chance.lacksVotes")
+@claim("why.failsTrial", "chance.lacksVotes", "chance.lacksTerm")
 def loses_a_replay(s: Sentence, truth: Truth) -> bool:
     return _term_won_in_trial(s["id"], truth) is None
 
