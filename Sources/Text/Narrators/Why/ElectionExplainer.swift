@@ -56,7 +56,9 @@ package struct ElectionExplainer: Localizing {
             case .winsReplay: replayed.insert(node)
             case .allowedByRules: allowed.insert(node)
             case .barred(let standing): others.append(line(.node(node, standing)) + ".")
-            case .cannotCampaign(let refusal): others.append(line(.cannotCampaign(node, refusal)))
+            case .cannotCampaign(let refusal):
+                let reason: String = line(.cannotCampaign(node, refusal))
+                others.append(reason.hasSuffix(".") ? reason : reason + ".")
             case .lacksVotes(_, let obstacles, []):
                 let reasons: String = summary(of: obstacles, to: node)
                 others.append(say("chance.lacksVotes", ["id": node, "reasons": reasons]))

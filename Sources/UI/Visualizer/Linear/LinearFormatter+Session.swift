@@ -104,7 +104,9 @@ extension LinearFormatter {
     }
 
     func timer(_ timer: TimerReading) -> String {
-        if timer.isWaiting { return say("manual.ranOut", ["key": Action.campaign.linearName]) }
+        if timer.isWaiting {
+            return say("manual.linearRanOut", ["key": Action.campaign.linearName])
+        }
         if timer.isManual { return say("manual.timerLeft", ["left": duration(timer.left)]) }
         return timer.kind == .heartbeat
             ? say("linear.toItsNextHeartbeat", ["left": duration(timer.left)])

@@ -50,7 +50,7 @@ def timeouts_are_manual(s: Sentence, truth: Truth) -> bool:
     )
 
 
-@claim("manual.ranOut", "manual.waits", "manual.timerRanOut")
+@claim("manual.linearRanOut", "manual.waits", "manual.timerRanOut")
 def timer_has_run_out(s: Sentence, truth: Truth) -> bool:
     """Such a timer fires at the next tick once timeouts are automatic."""
     events = truth.replay("set timeouts=auto", f"run {TICK_MS}ms")
