@@ -37,7 +37,7 @@ extension Raft {
             {
                 leaderTimerFired()
             }
-        } else if electionElapsed >= electionTimeout {
+        } else if electionElapsed >= electionTimeout, !options.holdsElectionTimer {
             electionTimerFired()
         } else if isResending {
             resendVoteRequestsIfDue()
@@ -94,7 +94,16 @@ extension Raft {
     // MARK: Starting an election
 
     /// Starts an election now, as if the election timer had fired. Has no effect on a leader.
-    public mutating func campaign() { campaign(reason: .campaignOrdered) }
+    public mutating func campaign() {
+        guard options.holdsElectionTimer, campaignRefusal == nil else {
+            return campaign(reason: .campaignOrdered)
+        }
+        let hasRunOut = electionElapsed >= electionTimeout
+        // This call stands in for the held timer, which a pre-vote would otherwise leave run out.
+        electionElapsed = 0
+        causes.timer = causes.present
+        campaign(reason: hasRunOut ? .manualTimeout : .campaignOrdered)
+    }
 
     /// Why `campaign` would not start an election now; nil if it would.
     package var campaignRefusal: CampaignRefusal? {
@@ -176,7 +185,9 @@ extension Raft {
 
     /// Whether this candidate will resend its request before its election times out.
     package var willResend: Bool {
-        isResending && isPromotable && electionElapsed + timers.ticksUntilResend < electionTimeout
+        guard isResending, isPromotable else { return false }
+        return options.holdsElectionTimer
+            || electionElapsed + timers.ticksUntilResend < electionTimeout
     }
 
     /// Retries the requests that have had no reply (§5.1).

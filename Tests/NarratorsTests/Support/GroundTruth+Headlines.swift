@@ -114,6 +114,7 @@ extension GroundTruth {
         case .joint(let wait): return confirms(wait)
         case .nobodyElectable: return nobodyIsElectable
         case .leaderless: return !hasLeader
+        case .manualTimeouts: return !hasLeader && world.options.timeouts == .manual
         case .nextTimeout(let first): return !hasLeader && NodeSet(first) == firstTimers
         }
     }

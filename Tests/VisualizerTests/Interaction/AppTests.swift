@@ -170,7 +170,7 @@ struct AppTests {
         model.perform("stop when leader")
         for _ in 0..<200 { model.elapse(microseconds: 100_000) }
         #expect(!model.playback.isPlaying)
-        #expect(model.input.notice?.text == "stopped: leader")
+        #expect(model.input.notice?.text == "stopped: leader (leader changed from none to n3)")
     }
 
     @Test(

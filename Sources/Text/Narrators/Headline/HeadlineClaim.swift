@@ -65,6 +65,8 @@ package enum HeadlineClaim: Sendable {
     case nextTimeout([NodeID])
     /// There is no leader, and it is unknown whose election timer expires first.
     case leaderless
+    /// There is no leader, and no election starts until the user says so.
+    case manualTimeouts
 
     /// When a campaign has started. A pre-candidate that starts again asks about the same term.
     package enum Start: Sendable { case now, again, earlier }
@@ -335,6 +337,7 @@ package enum HeadlineClaim: Sendable {
     static func withoutLeader(in world: Simulation) -> Self {
         if let claim = election(in: world, hasJustStarted: false) { return claim }
         if world.hasRunningMajority, world.isNobodyElectable { return .nobodyElectable }
+        if world.awaitsManualTimeout { return .manualTimeouts }
         if world.isNextTimeoutUncertain { return .leaderless }
         return .nextTimeout(world.nextTimeout?.nodes ?? [])
     }

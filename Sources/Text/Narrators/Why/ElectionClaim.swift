@@ -63,6 +63,16 @@ package enum ElectionClaim: Sendable {
         package let voter: NodeID
         package let reason: Reason
 
+        var isNewerLog: Bool { if case .moreUpToDate = reason { true } else { false } }
+
+        /// Whether it ends once the candidate asks in a late enough term.
+        var endsInLaterTerm: Bool {
+            switch reason {
+            case .laterTerm, .votedFor, .followsLeader: true
+            default: false
+            }
+        }
+
         var isLoss: Bool {
             switch reason {
             case .requestLost, .replyLost, .voteLost: true
@@ -86,5 +96,25 @@ package enum ElectionClaim: Sendable {
         case requestLost(Int)
         case replyLost(Int)
         case voteLost
+    }
+}
+
+/// What would come of an election that one node starts now.
+package struct ElectionChance: Sendable {
+    package let node: NodeID
+    package let outcome: Outcome
+
+    package enum Outcome: Sendable {
+        case winsReplay
+        /// Attached code can't be replayed here, but the rules let a majority vote for it.
+        case allowedByRules
+        /// It is not running, or still believes that it leads.
+        case barred(ElectionClaim.Standing)
+        case cannotCampaign(CampaignRefusal)
+        /// Without these voters, it has no majority in its next term.
+        /// - Parameter later: those that only the term stops, if they would make a majority.
+        case lacksVotes(Term, [ElectionClaim.Obstacle], later: NodeSet)
+        /// With the event that ends its campaign; nil if the replay ends first.
+        case losesReplay(Event?)
     }
 }

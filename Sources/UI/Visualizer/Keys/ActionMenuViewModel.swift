@@ -168,7 +168,15 @@ struct ActionMenuViewModel: ModelLocalizing {
             + demonstrations(at: node) + [
                 item("=", say("whatIf.menu"), .action(.whatIf)),
                 item(";", say("whatIf.menuEdit"), .action(.edit)),
-            ]
+            ] + [timeoutsItem]
+    }
+
+    /// Switches between manual and automatic election timeouts.
+    private var timeoutsItem: MenuItem {
+        let isManual: Bool = world.options.timeouts == .manual
+        let setting = OptionSetting(named: "timeouts", .timeouts(isManual ? .auto : .manual))
+        return item(
+            "T", say(isManual ? "manual.menuOff" : "manual.menuOn"), .command(.set([setting])))
     }
 
     /// One client, which pauses for long enough that each write ends before the next begins.
