@@ -107,7 +107,7 @@ extension ExportSource {
     /// A span from where the player begins: at the first line that the audience notices. If that
     /// line is about the outcome, what leads to it is the story, and stays.
     package func skippingSetup(of span: Span) -> Span {
-        guard pages.contains(where: { !$0.captions.isEmpty }),
+        guard !hasEventCaptions, pages.contains(where: { !$0.captions.isEmpty }),
             let leg = span.legs.firstIndex(where: { $0.item?.narration.isPresented == true }),
             let place = span.legs[leg].item?.place
         else { return span }

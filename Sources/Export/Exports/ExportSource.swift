@@ -1,5 +1,5 @@
-import Narrators
 import Localization
+import Narrators
 import RaftSim
 import Visualizer
 
@@ -17,7 +17,9 @@ package struct ExportSource: Sendable {
     package var sourceRows: @Sendable (_ step: String) -> [SourceListing.Row] = { _ in [] }
     /// The history may be at any position; each export first moves to its own starting point.
     let history: History
-    let legs: [Leg]
+    private(set) var legs: [Leg]
+    /// Whether its captions tell the main events of a session that has none of its own.
+    private(set) var hasEventCaptions = false
     /// The narration of all branches.
     private let items: [Narrated]
     private let withdrawn: Set<Narration>
@@ -64,13 +66,44 @@ package struct ExportSource: Sendable {
         let items: [Leg] = history.itemsOnPath(walkthrough.items, on: branch)
             .flatMap { [.moves($0.place.moves), .item($0)] }
         if branch.id != history.current { history.switchBranch(to: branch.id) }
+        let earlyEnd: ExactPlace? =
+            walkthrough.isLinear ? history.endBeforeLookingAhead(of: items.compactMap(\.item)) : nil
         legs = ExportSource.addingPages(
             to: [.switchBranch(branch.id)] + items + [.moves(branch.tip.moves)],
-            end: history.exactTip)
+            end: earlyEnd ?? history.exactTip)
+    }
+
+    /// The script and its span for an article. If the script has nothing to read, the span's main
+    /// events become its captions.
+    package func captioned(_ span: Span) -> (script: ExportSource, span: Span) {
+        let hasText: Bool = legs.compactMap(\.item?.narration).contains {
+            if case .goal = $0 { true } else { $0.isCaption }
+        }
+        // A comparison has its own text, and a real cluster's log is for looking things up.
+        guard !hasText, compared == nil, history.world.source != .log else { return (self, span) }
+        let captions = MainEventCaptions(self, span).captions
+        guard !captions.isEmpty else { return (self, span) }
+        // A `wait` would take the caption before it to its own moment.
+        func staysOnRoute(_ leg: Leg) -> Bool {
+            leg.page == nil && leg.item?.narration.isWait != true
+        }
+        let route: [Leg] = span.legs.enumerated().flatMap { index, leg in
+            captions.filter { $0.leg == index }.flatMap {
+                [Leg.moves($0.item.place.moves), .item($0.item)]
+            } + [leg]
+        }
+        let setup: [Leg] = legs[..<span.firstLeg].filter(staysOnRoute)
+        var part: Span = span
+        part.firstLeg = setup.count
+        part.legs = ExportSource.addingPages(to: route.filter(staysOnRoute), end: nil)
+        var script: ExportSource = self
+        script.legs = setup + part.legs
+        script.hasEventCaptions = true
+        return (script, part)
     }
 
     /// Puts each page after the last line that its words or its picture depend on.
-    private static func addingPages(to route: [Leg], end: ExactPlace) -> [Leg] {
+    private static func addingPages(to route: [Leg], end: ExactPlace?) -> [Leg] {
         let items: [Narrated] = route.compactMap(\.item).filter(\.narration.isPresented)
         var pages: ArraySlice<ScriptPage> = ScriptPage.pages(of: items, end: end)[...]
         var (legs, index): ([Leg], Int) = ([], 0)
@@ -180,7 +213,8 @@ private struct RouteBuilder {
         guard let branch = history.branch(place.branch) else { return }
         if history.isPast(here, of: branch), here.moves <= place.moves {
             legs.append(.switchBranch(place.branch))
-            return here.branch = place.branch
+            here.branch = place.branch
+            return
         }
         let known = reached.first { $0.branch == place.branch }?.moves ?? 0
         let shared = history.branch(here.branch).map { history.sharedMoves(of: $0, branch) } ?? 0

@@ -7,6 +7,15 @@ struct PageCamera {
     var model: Model
     private let pages: [ScriptPage]
     private var isOnPage = false
+    /// The view that the last page shares with the next.
+    private var sharedView: ShownView?
+
+    /// The model to draw. Between two pages with the same view, that view stays.
+    var picture: Model {
+        var picture: Model = model
+        if !isOnPage { picture.show(sharedView) }
+        return picture
+    }
 
     /// Starts with the `look` lines that are still in effect when a span begins.
     init(_ script: ExportSource, _ span: ExportSource.Span, settings: ScreenAnimation.Settings) {
@@ -21,6 +30,7 @@ struct PageCamera {
             if let item = leg.item { note(item) }
             // Only a focus leaves something behind: what its nodes looked like.
             if let page = leg.page { if page.focus == nil { isOnPage = true } else { show(page) } }
+            if let page = leg.page { sharedView = viewSharedWithNext(page) }
         }
         leavePage()
     }
@@ -42,6 +52,20 @@ struct PageCamera {
             model.lessonState.exportedPage = leadsToQuestion(page) ? .question : .caption
         }
         isOnPage = true
+        sharedView = viewSharedWithNext(page)
+    }
+
+    private func viewSharedWithNext(_ page: ScriptPage) -> ShownView? {
+        let index: Int = pages.partitioningIndex { $0.items.lowerBound > page.items.lowerBound }
+        guard index < pages.count, var view = page.view ?? page.focus?.view,
+            let next = pages[index].view ?? pages[index].focus?.view, next.pane == view.pane
+        else { return nil }
+        // The number of an event counts back from its page's moment.
+        let countsEvents: Bool = view.pane == .history || view.pane == .why
+        if countsEvents || view.number != next.number { view.number = nil }
+        if view.inspected != next.inspected { view.inspected = nil }
+        view.causeCount = 0
+        return view
     }
 
     /// Whether this page or a later one with its picture asks something.

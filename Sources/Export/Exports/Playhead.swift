@@ -27,7 +27,10 @@ struct Playhead {
     /// The latest consecutive idle moves; negative once the stretch has been considered.
     private var idleMoves = 0
     private var moves: (done: Int, total: Int)
-    private let progress: (@Sendable (Int) -> Void)?
+    var progress: (@Sendable (Int) -> Void)?
+
+    /// The index in the span of the leg that the last move belongs to.
+    var legIndex: Int { legs.startIndex }
 
     init(_ script: ExportSource, _ span: ExportSource.Span, reportsProgress: Bool = true) {
         history = script.history

@@ -32,11 +32,17 @@ struct ExportCommand: ParsableCommand, ValidatedCommand {
     @Option(help: .say("cli.export.svg"))
     var svg: String?
 
+    @Option(help: .say("cli.export.png"))
+    var png: String?
+
     @Option(help: .say("cli.export.html"))
     var html: String?
 
     @Option(help: .say("cli.export.markdown"))
     var markdown: String?
+
+    @Option(help: .say("cli.export.figures"))
+    var figures: FigureFormat?
 
     @Option(help: .say("cli.export.live"))
     var live: String?
@@ -127,7 +133,10 @@ struct ExportCommand: ParsableCommand, ValidatedCommand {
         {
             throw ValidationError(say("cli.export.isText", ["file": file]))
         }
-        try reject(say("cli.export.ladderAlone"), if: ladder && svg == nil && markdown == nil)
+        let hasFigure: Bool = svg != nil || png != nil || markdown != nil
+        try reject(say("cli.export.ladderAlone"), if: ladder && !hasFigure)
+        try reject(say("cli.export.figuresAlone"), if: figures != nil && markdown == nil)
+        try reject(say("cli.export.imageToTerminal"), if: png == "-" && isatty(STDOUT_FILENO) == 1)
         try reject(say("cli.export.markdownNeedsFile"), if: markdown == "-")
         try reject(say("cli.export.compareAlone"), if: compare != nil && html == nil && live == nil)
         try reject(say("cli.export.badFPS"), if: !(1...60).contains(fps ?? 1))
@@ -136,7 +145,9 @@ struct ExportCommand: ParsableCommand, ValidatedCommand {
 
     private func validate(site folder: String) throws {
         let choosesPart = [from, to, branch, compare].contains { $0 != nil } || rules != nil
-        try reject(say("cli.export.siteAlone"), if: !outputs.isEmpty || choosesPart || ladder)
+        let choosesFigures: Bool = ladder || figures != nil
+        try reject(
+            say("cli.export.siteAlone"), if: !outputs.isEmpty || choosesPart || choosesFigures)
         let isFile = folder.isEmpty || folder == "-" || TextFile.isRegular(folder)
         try reject(say("cli.export.siteNeedsFolder", ["file": folder]), if: isFile)
     }
@@ -152,13 +163,20 @@ struct ExportCommand: ParsableCommand, ValidatedCommand {
         return absolute(target) == absolute(other) || TextFile.isSame(target, asAnyOf: [other])
     }
 
-    private enum Kind { case cast, vtt, film, svg, html, live, text, ndjson, frame, markdown }
+    private enum Kind {
+        case cast, vtt, film, svg, png, html, live, text, ndjson, frame, markdown
+
+        var isArticle: Bool { [.html, .live, .markdown].contains(self) }
+    }
+
+    /// Nil if the film is an SVG.
+    private var videoFormat: VideoEncoder.Format? { film.flatMap(VideoEncoder.Format.init(named:)) }
 
     /// The requested outputs and their destinations.
     private var outputs: [(kind: Kind, target: String)] {
         let all: [(Kind, String?)] = [
             (.cast, cast), (.vtt, vtt), (.film, film), (.svg, svg), (.html, html), (.live, live),
-            (.text, text), (.ndjson, ndjson), (.frame, frame), (.markdown, markdown),
+            (.text, text), (.ndjson, ndjson), (.frame, frame), (.png, png), (.markdown, markdown),
         ]
         return all.compactMap { kind, target in target.map { (kind, $0) } }
     }
@@ -166,7 +184,10 @@ struct ExportCommand: ParsableCommand, ValidatedCommand {
     // MARK: Exporting
 
     func run() throws {
-        for (kind, target) in outputs { try check(target, for: kind) }
+        let progress = ExportProgress()
+        let tools: [ImageTool] = try outputs.flatMap {
+            try check($0.target, for: $0.kind, progress)
+        }
         let theme = try chosenTheme()
         if let site { return try SiteExport(folder: site, names: files, theme: theme).run() }
         let loaded = try file.map { try ScriptSource.load($0, chapter: from) } ?? .playground()
@@ -174,7 +195,6 @@ struct ExportCommand: ParsableCommand, ValidatedCommand {
         if let file, ScriptSource.path(of: file) != file {
             printError(say("cli.export.takesLast", ["file": source.name]))
         }
-        let progress = ExportProgress()
         let walkthrough: Walkthrough
         do {
             walkthrough = try progress.showing(source.name) { () throws(Walkthrough.Failure) in
@@ -185,6 +205,10 @@ struct ExportCommand: ParsableCommand, ValidatedCommand {
         }
         if live != nil, walkthrough.runner.history?.world.isObserved == true {
             throw reportError(say("cli.export.onlyWatched", ["file": source.name]))
+        }
+        if !tools.isEmpty {
+            let captions: [String] = walkthrough.items.compactMap(\.narration.removableText)
+            ImageTool.warnOfMissingFont(for: captions.joined() + (walkthrough.title ?? ""))
         }
         let page =
             live == nil ? nil : LivePage(engine: try EngineFile.load(), isPlayground: file == nil)
@@ -197,14 +221,20 @@ struct ExportCommand: ParsableCommand, ValidatedCommand {
             try progress.showing(source.name) {
                 for output in outputs { try checkSize(output.kind, script, span) }
             }
+            // The playground has no story to tell.
+            let hasArticle: Bool = file != nil && outputs.contains { $0.kind.isArticle }
+            let article = progress.showing(source.name) {
+                hasArticle ? script.captioned(span) : (script: script, span: span)
+            }
             for (kind, target) in outputs {
+                let (script, span) = kind.isArticle ? article : (script, span)
                 let product: Product = progress.showing(target == "-" ? source.name : target) {
                     make(kind, script, span, named: source.fallbackTitle, page, theme)
                 }
-                try save(product, to: target, as: kind)
-                if kind == .film || kind == .svg { warnIfMisnamed(svg: target) }
+                try save(product, to: target, as: kind, progress)
+                warnIfMisnamed(target, for: kind)
             }
-            summarize(span, titled: script.title ?? source.publicName)
+            summarize(article.span, titled: script.title ?? source.publicName)
         } catch let error as ExportError {
             throw reportError("\(source.name): \(ExportErrorFormatter(l10n).message(error))")
         }
@@ -214,18 +244,43 @@ struct ExportCommand: ParsableCommand, ValidatedCommand {
         case text(String)
         case film(AnimatedSVG)
         case article(MarkdownArticle)
+        case png(svg: String)
+        case video(FilmFrames, VideoEncoder.Format)
     }
 
-    private func check(_ target: String, for kind: Kind) throws {
-        guard kind == .markdown else { return try OutputFile.check(target, for: format(of: kind)) }
-        _ = try MarkdownFiles(path: target)
-    }
-
-    private func warnIfMisnamed(svg target: String) {
-        let otherFormats: [String] = ["gif", "png", "jpg", "jpeg", "webp", "pdf", "mp4", "webm"]
-        if otherFormats.contains(URL(fileURLWithPath: target).pathExtension.lowercased()) {
-            printError(say("cli.export.onlySVG", ["file": target]))
+    /// Checks that an output may be written, and that the programs for it are installed.
+    /// - Returns: those programs.
+    private func check(_ target: String, for kind: Kind, _ progress: ExportProgress) throws
+        -> [ImageTool]
+    {
+        var tools: [ImageTool] = []
+        if kind == .markdown {
+            let files = try MarkdownFiles(path: target, format: figures, progress: progress)
+            if files.format == .png { tools = [.rasterizer] }
+        } else {
+            try OutputFile.check(target, for: format(of: kind))
+            if kind == .png { tools = [.rasterizer] }
+            if kind == .film, videoFormat != nil { tools = [.rasterizer, .encoder] }
         }
+        try ImageTool.require(tools, for: target)
+        return tools
+    }
+
+    private func warnIfMisnamed(_ target: String, for kind: Kind) {
+        let images: [String] = ["svg", "gif", "png", "jpg", "jpeg", "webp", "pdf", "mp4", "webm"]
+        let suffix: String = URL(fileURLWithPath: target).pathExtension.lowercased()
+        let written: String? =
+            switch kind {
+            case .svg: "svg"
+            case .png: "png"
+            case .film: videoFormat?.rawValue ?? "svg"
+            case .cast, .vtt, .html, .live, .text, .ndjson, .frame, .markdown: nil
+            }
+        guard images.contains(suffix), suffix != written else { return }
+        printError(
+            written == "svg"
+                ? say("cli.export.onlySVG", ["file": target])
+                : say("cli.export.misnamed", ["file": target, "format": suffix.uppercased()]))
     }
 
     /// Tells a person, but not a script, what was written.
@@ -240,16 +295,23 @@ struct ExportCommand: ParsableCommand, ValidatedCommand {
     /// Says what was exported, unless that is one picture or goes into a pipe.
     private func summarize(_ span: ExportSource.Span, titled title: String) {
         let hasPages: Bool = outputs.contains {
-            $0.target != "-" && ![.svg, .frame].contains($0.kind)
+            $0.target != "-" && ![.svg, .png, .frame].contains($0.kind)
         }
         guard hasPages, file != nil else { return }
         printError(say("cli.export.took", count: span.pageCount, ["title": title]))
     }
 
-    private func save(_ product: Product, to target: String, as kind: Kind) throws {
+    private func save(
+        _ product: Product, to target: String, as kind: Kind, _ progress: ExportProgress
+    ) throws {
+        let name: String = target == "-" ? say("cli.file.standardOutput") : target
+        let images = ImageExport(target: name, progress: progress)
         switch product {
+        case .png(let svg): try OutputFile.write(image: images.pngs(of: [svg])[0], to: target)
+        case .video(let frames, let format):
+            try OutputFile.write(image: images.video(of: frames, as: format), to: target)
         case .text(let text): try OutputFile.write(text, to: target, as: format(of: kind))
-        case .article(let article): return try save(article, to: target)
+        case .article(let article): return try save(article, to: target, progress)
         case .film(let film):
             try OutputFile.write(film.svg, to: target, as: format(of: kind))
             guard film.droppedFrames > 0 else { break }
@@ -260,8 +322,10 @@ struct ExportCommand: ParsableCommand, ValidatedCommand {
         confirm(target, as: kind)
     }
 
-    private func save(_ article: MarkdownArticle, to target: String) throws {
-        let files = try MarkdownFiles(path: target)
+    private func save(_ article: MarkdownArticle, to target: String, _ progress: ExportProgress)
+        throws
+    {
+        let files = try MarkdownFiles(path: target, format: figures, progress: progress)
         let report: MarkdownFiles.Report = try files.write(article)
         if report.hasRewrittenText { confirm(target, as: .markdown) }
         for line in article.linesWithoutInspector {
@@ -280,17 +344,19 @@ struct ExportCommand: ParsableCommand, ValidatedCommand {
         switch kind {
         case .html, .live:
             try script.checkSize(of: span, limit: Self.pageStepLimit, skipsIdle: true)
-        case .svg where ladder, .markdown where ladder:
+        case .svg where ladder, .png where ladder, .markdown where ladder:
             try script.checkSize(of: span, limit: Self.pageStepLimit, skipsIdle: detail != .phases)
         case .cast, .vtt, .film: try script.checkSize(of: span, limit: 4_000_000, skipsIdle: true)
         case .text, .ndjson: try script.checkSize(of: span, limit: 4_000_000, skipsIdle: false)
-        case .svg, .frame, .markdown: break
+        case .svg, .png, .frame, .markdown: break
         }
     }
 
     private func format(of kind: Kind) -> OutputFile.Format {
         switch kind {
-        case .film, .svg, .html, .live: .markup
+        case .png: .image
+        case .film: videoFormat == nil ? .markup : .image
+        case .svg, .html, .live: .markup
         case .frame: .frame(rows: screenSize.height)
         case .cast, .vtt, .text, .ndjson, .markdown: .other
         }
@@ -307,21 +373,33 @@ struct ExportCommand: ParsableCommand, ValidatedCommand {
         return entry.theme
     }
 
-    private func make(
-        _ kind: Kind, _ script: ExportSource, _ span: ExportSource.Span, named name: String,
-        _ page: LivePage?, _ chosen: Theme?
-    ) -> Product {
-        let theme = chosen ?? Theme.builtIn("default-dark")
+    private func colorDepth(of kind: Kind) -> ColorDepth {
+        kind == .cast ? ColorDepth(name: color) ?? .trueColor : .trueColor
+    }
+
+    private func settings(for kind: Kind, _ theme: Theme) -> ScreenAnimation.Settings {
         var settings = ScreenAnimation.Settings()
         settings.size = screenSize
         settings.glyphs = ascii ? .ascii : .unicode
         // An animated SVG contains every frame, so it has fewer by default.
         settings.framesPerSecond = fps ?? (kind == .film ? 4 : 10)
+        if kind == .film, let most = videoFormat?.mostFramesPerSecond {
+            settings.framesPerSecond = min(settings.framesPerSecond, most)
+        }
         settings.idleLimit = idleLimit.microseconds
         settings.speed = speed
         settings.hasCaptions = captions
-        let depth = kind == .cast ? ColorDepth(name: color) ?? .trueColor : .trueColor
-        settings.hasTints = kind != .frame && theme.hasTints(at: depth)
+        settings.hasTints = kind != .frame && theme.hasTints(at: colorDepth(of: kind))
+        return settings
+    }
+
+    private func make(
+        _ kind: Kind, _ script: ExportSource, _ span: ExportSource.Span, named name: String,
+        _ page: LivePage?, _ chosen: Theme?
+    ) -> Product {
+        let theme = chosen ?? Theme.builtIn("default-dark")
+        let settings: ScreenAnimation.Settings = settings(for: kind, theme)
+        let depth: ColorDepth = colorDepth(of: kind)
         let story: ExportSource.Span = from == nil ? script.skippingSetup(of: span) : span
         let title: String = script.title ?? name
         switch kind {
@@ -331,20 +409,29 @@ struct ExportCommand: ParsableCommand, ValidatedCommand {
                     script, span: story, settings: settings, theme: theme, depth: depth))
         case .vtt: return .text(ScreenAnimation.subtitles(script, span: story, settings: settings))
         case .film:
+            if let videoFormat {
+                var source: ExportSource = script
+                source.progress = { script.progress($0 * ImageExport.filmStages.laidOut / 100) }
+                let frames = FilmFrames(source, span: story, settings: settings, theme: theme)
+                return .video(frames, videoFormat)
+            }
             return .film(
                 AnimatedSVG(script, span: story, settings: settings, theme: theme, title: title))
         case .markdown:
             var options = MarkdownArticle.Options(theme: theme)
             options.columns = size?.width
+            options.hasLadderCaptions = captions
             if ladder { options.ladders = detail.map { [$0] } ?? [.messages, .story] }
             return .article(
                 MarkdownArticle(script, span: story, settings: settings, options: options))
-        case .svg where ladder:
-            return .text(
-                LadderSVG(theme: theme, detail: detail ?? .messages).svg(script, span: span))
-        case .svg:
-            let screen = ScreenAnimation.lastFrame(script, span: span, settings: settings)
-            return .text(ScreenSVG(theme: theme, title: title).svg(screen))
+        case .svg, .png:
+            let svg: String =
+                ladder
+                ? LadderSVG(theme: theme, detail: detail ?? .messages, hasCaptions: captions)
+                    .svg(script, span: story)
+                : ScreenSVG(theme: theme, title: title).svg(
+                    ScreenAnimation.lastFrame(script, span: span, settings: settings))
+            return kind == .png ? .png(svg: svg) : .text(svg)
         case .html, .live:
             return .text(
                 HTMLPage.html(
@@ -376,3 +463,4 @@ struct ExportCommand: ParsableCommand, ValidatedCommand {
 }
 
 extension Detail: ExpressibleByArgument {}
+extension FigureFormat: ExpressibleByArgument {}

@@ -69,7 +69,8 @@ struct SiteExport {
                 ? say("site.playground")
                 : Scenario.summary(of: String(decoding: source.text, as: UTF8.self))
             return Site.Page(
-                script, name: String(name), summary: summary ?? "", section: section,
+                isPlayground ? script : script.captioned(script.whole).script, name: String(name),
+                summary: summary ?? "", section: section,
                 isPlayground: isPlayground)
         } catch ExportError.tooLong(let limit) {
             throw reportError("\(source.name): \(say("site.tooLong", ["limit": limit]))")

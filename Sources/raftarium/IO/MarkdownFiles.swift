@@ -4,7 +4,8 @@ import Platform
 /// An article and its folder of figures, as they are on disk.
 ///
 /// An untouched article is rewritten. An edited one is its author's, and only its figures change.
-/// So is one with several stories, or with another story and any text of the author's.
+/// So is one that the author wrote first, one with several stories, and one with another story and
+/// any text of the author's.
 struct MarkdownFiles {
     /// What the author has to know about an export.
     struct Report {
@@ -21,13 +22,20 @@ struct MarkdownFiles {
     private let links: [FigureLink]
     /// The author's text around an untouched or new article; nil if it has been edited.
     private let surroundings: (before: String, after: String)?
+    /// The format that the user has asked for.
+    private let chosenFormat: FigureFormat?
+    private let images: ImageExport
+    /// The format of new figures: the chosen one, or else PNG if an export has written any.
+    private(set) var format = FigureFormat.svg
 
     /// A file that marks a folder whose article was moved away, and may still link to it.
     private static let sharedMarker = ".shared"
 
     /// - Throws: `ExitCode(2)` after printing why nothing can be exported to this file.
-    init(path: String) throws {
+    init(path: String, format chosen: FigureFormat?, progress: ExportProgress) throws {
         self.path = path
+        chosenFormat = chosen
+        images = ImageExport(target: path, progress: progress)
         parent = path.lastIndex(of: "/").map { String(path[...$0]) } ?? ""
         guard SignedFiles.exists(parent + ".") else {
             let reason = SystemError(code: errno)
@@ -40,9 +48,21 @@ struct MarkdownFiles {
         surroundings =
             exact == ""
             ? ("", "") : articleCount == 1 ? exact.flatMap(SignedText.surroundings) : nil
-        guard exact == "" || articleCount > 0 || !linkedFolders.isEmpty else {
-            throw reportError(say("cli.export.notOurs", ["file": path]))
+        let folders: [String] = linkedFolders
+        guard exact == "" || articleCount > 0 || !folders.isEmpty || isAuthorsArticle else {
+            throw reportError(say("cli.export.notArticle", ["file": path]))
         }
+        format = chosen ?? ((folders + [ownFolder]).contains(where: hasPNGFigure) ? .png : .svg)
+    }
+
+    /// Any text will do, unless it is an input that was named by mistake. A write-up may quote a
+    /// log, so its name decides first.
+    private var isAuthorsArticle: Bool {
+        guard TextFile.isRegular(path) else { return false }
+        let suffix: String = URL(fileURLWithPath: path).pathExtension.lowercased()
+        if ["md", "markdown", "mdx"].contains(suffix) { return true }
+        return SignedFiles.contents(of: path) != nil
+            && OutputFile.protection(of: path, from: .other) == nil
     }
 
     /// - Throws: `ExitCode(2)`. If a file of the user's is in the way, nothing is written.
@@ -66,12 +86,12 @@ struct MarkdownFiles {
             + neighborsLinks(to: folder)
         let isOrphaned: Bool =
             !links.contains { $0.isIn(folder) }
-            && stored.values.contains { SignedText.count(in: $0) > 0 }
+            && stored.values.contains { SignedText.count(in: $0) > 0 || FigureStamp(in: $0) != nil }
         let isShared: Bool = isOrphaned || !otherLinks.isEmpty || SignedFiles.exists(marker)
 
         let plan = FigurePlan(
             article, folder: folder, keeping: isShared ? stored : [:], links: otherLinks,
-            rewritesText: true)
+            rewritesText: true, format: format, converts: chosenFormat != nil)
         if isOrphaned {
             guard !plan.matched.isEmpty else {
                 throw reportError(
@@ -103,7 +123,7 @@ struct MarkdownFiles {
             let plan = FigurePlan(
                 article, folder: folder, keeping: figures(in: folder),
                 links: links.filter { $0.isIn(folder) } + neighborsLinks(to: folder),
-                rewritesText: false)
+                rewritesText: false, format: format, converts: chosenFormat != nil)
             return (folder, plan)
         }
         return linkedFolders.map(plan).filter { !$0.plan.matched.isEmpty }.max {
@@ -125,29 +145,61 @@ struct MarkdownFiles {
         let edited: [FigureName] = existing.filter { !SignedFiles.isOurs(file($0, in: folder)) }
         let before: [FigureName: String] = figures(in: folder)
         let written = plan.files.filter { !edited.contains($0.name) }
-        let changed: [FigureName] = written.filter { before[$0.name]?.hasPrefix($0.svg) == false }
-            .map(\.name)
         try save(written, in: folder)
+        let after: [FigureName: String] = figures(in: folder)
+        let changed: Int = written.count {
+            before[$0.name] != nil && before[$0.name] != after[$0.name]
+        }
 
         let own: [FigureLink] = links.filter { $0.isIn(folder) }
         let linked: [FigureName] = own.map(\.name)
-        var report = Report(additions: plan.additions(to: text))
-        report.notes = [say("cli.export.keptText", count: changed.count, ["file": path])]
+        let showsStory: Bool = plan.files.contains { linked.contains($0.name) }
+        var report = Report(additions: plan.additions(to: text, isComplete: !showsStory))
+        report.notes = [
+            showsStory || SignedText.count(in: text) > 0
+                ? say("cli.export.keptText", count: changed, ["file": path])
+                : say(
+                    "cli.export.ownText", count: written.count,
+                    ["file": path, "folder": parent + folder])
+        ]
         func lines(_ names: [FigureName]) -> [String] {
             names.compactMap(plan.line).map { "  " + $0 }
         }
-        if plan.matched.isEmpty { report.notes.append(say("cli.export.newStory", ["file": path])) }
+        if plan.matched.isEmpty, !before.isEmpty {
+            report.notes.append(say("cli.export.newStory", ["file": path]))
+        }
         report.notes += changes(in: plan)
         // Once the author has removed its link, an old figure is no longer news.
         let unmatched: [FigureName] = plan.unmatched.filter(linked.contains)
-        let unlinked: [FigureName] = existing.filter { !linked.contains($0) }
+        let unlinked: [FigureName] = existing.filter { name in
+            showsStory && !linked.contains { $0.converted(to: name.format) == name }
+        }
         report.notes +=
             notes(on: folder, unmatched: unmatched, edited: edited, unlinked: unlinked)
             + lines(unlinked)
         report.notes += plan.insertions.map {
             say("cli.export.newFigure", ["name": $0.name, "previous": $0.previous])
         }
+        report.notes += notes(on: own, in: plan)
         return report
+    }
+
+    /// Names the links that are below the wrong caption, or that have the former format.
+    private func notes(on links: [FigureLink], in plan: FigurePlan) -> [String] {
+        let misplaced: [String] = plan.misplacedCaptions(among: links).map {
+            say(
+                "cli.export.misplacedCaption",
+                ["file": path, "caption": $0.caption, "other": $0.above, "name": $0.own])
+        }
+        let outdated: [FigureName] = links.map(\.name).filter {
+            $0.format != format && plan.line(for: $0.converted(to: format)) != nil
+        }
+        guard !outdated.isEmpty else { return misplaced }
+        let names: String = outdated.map(\.description).joined(separator: ", ")
+        return misplaced + [
+            say(
+                "cli.export.otherFormat", ["file": path, "format": format.rawValue, "names": names])
+        ]
     }
 
     private func notes(
@@ -199,10 +251,18 @@ struct MarkdownFiles {
             .flatMap { FigureLink.all(in: Self.text(of: $0)) }.filter { $0.isIn(folder) }
     }
 
+    private func hasPNGFigure(_ folder: String) -> Bool {
+        figures(in: folder).contains { $0.key.format == .png && !$0.value.isEmpty }
+    }
+
+    /// The text of each figure's file. That of a PNG is its stamp.
     private func figures(in folder: String) -> [FigureName: String] {
         let names: [FigureName] = entries(of: folder).compactMap { FigureName($0) }
-        let all = Dictionary(
-            uniqueKeysWithValues: names.map { ($0, Self.text(of: file($0, in: folder))) })
+        func text(of name: FigureName) -> String {
+            let path: String = file(name, in: folder)
+            return name.format == .png ? StampedPNG(at: path)?.stamp ?? "" : Self.text(of: path)
+        }
+        let all = Dictionary(uniqueKeysWithValues: names.map { ($0, text(of: $0)) })
         let originals: [FigureStamp] = all.filter { !$0.key.isAuthors }.values.compactMap(
             FigureStamp.init(in:))
         // A file with a name of the author's is their drawing or copy, or a renamed figure.
@@ -215,8 +275,16 @@ struct MarkdownFiles {
     }
 
     private func save(_ figures: [(name: FigureName, svg: String)], in folder: String) throws {
-        try SignedFiles.save(
-            figures.map { (file($0.name, in: folder), $0.svg) }, creating: parent + folder)
+        let vectors = figures.filter { $0.name.format == .svg }
+        let bitmaps = figures.filter { $0.name.format == .png }
+        var files: [(path: String, bytes: [UInt8])] = vectors.map {
+            (file($0.name, in: folder), Array(SignedText.signing($0.svg).utf8))
+        }
+        for (figure, png) in zip(bitmaps, try images.pngs(of: bitmaps.map(\.svg))) {
+            let stamp: String = FigureStamp(in: figure.svg)?.comment ?? ""
+            files.append((file(figure.name, in: folder), StampedPNG.stamping(png, with: stamp)))
+        }
+        try SignedFiles.save(signed: files, creating: parent + folder)
     }
 
     private func entries(of folder: String) -> [String] {

@@ -41,6 +41,9 @@ func printExport(_ content: String) {
     writeAll(content, to: STDOUT_FILENO)
 }
 
+/// Writes an image to standard output, which must not be a terminal.
+func printImage(_ bytes: [UInt8]) { writeAll(bytes[...], to: STDOUT_FILENO) }
+
 /// Takes the place of standard error in one task. Tests run side by side in one process, so none of
 /// them can redirect the file.
 let errorReceiver = TaskLocal<(@Sendable (String) -> Void)?>(wrappedValue: nil)
@@ -58,10 +61,12 @@ func showProgress(_ text: String?) {
 }
 
 /// Writes the whole text, however long it is.
-private func writeAll(_ text: String, to file: Int32) {
+private func writeAll(_ text: String, to file: Int32) { writeAll(ArraySlice(text.utf8), to: file) }
+
+private func writeAll(_ all: ArraySlice<UInt8>, to file: Int32) {
     // Flush first, so that earlier `print` output stays in order.
     fflush(nil)
-    var bytes = ArraySlice(text.utf8)
+    var bytes: ArraySlice<UInt8> = all
     while !bytes.isEmpty {
         let count = bytes.withUnsafeBytes { write(file, $0.baseAddress, $0.count) }
         if count < 0, errno == EINTR { continue }

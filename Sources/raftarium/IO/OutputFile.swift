@@ -8,6 +8,8 @@ enum OutputFile {
     enum Format: Equatable {
         /// HTML or SVG.
         case markup
+        /// PNG, GIF or MP4.
+        case image
         /// One screen as plain text.
         case frame(rows: Int)
         case other
@@ -18,6 +20,8 @@ enum OutputFile {
         case script, log
         /// A file that is not a web page or a figure, judging by its name and its content.
         case notMarkup
+        /// The same for an image or a video.
+        case notImage
     }
 
     /// Writes `text` to `path`, or to standard output for `-`.
@@ -26,6 +30,12 @@ enum OutputFile {
         guard path != "-" else { return printExport(text) }
         try check(path, for: format)
         try TextFile.replace(path, with: text)
+    }
+
+    static func write(image bytes: [UInt8], to path: String) throws {
+        guard path != "-" else { return printImage(bytes) }
+        try check(path, for: .image)
+        try TextFile.replace(path, withBytes: bytes)
     }
 
     /// - Throws: `ExitCode(2)` after printing why `path` must not be replaced.
@@ -37,6 +47,7 @@ enum OutputFile {
     static func protection(of path: String, from format: Format) -> Protection? {
         let bytes = start(of: path)
         guard !bytes.isEmpty else { return nil }
+        if format == .image, isImage(bytes) { return nil }
         let text = String(decoding: TextEncoding.utf8(bytes), as: UTF8.self)
         let lines = text.drop { $0 == "\u{FEFF}" }.split(whereSeparator: \.isNewline)
         if isExport(lines) { return nil }
@@ -50,6 +61,9 @@ enum OutputFile {
             return nil
         }
         if hasEvents(bytes) { return .log }
+        if format == .image {
+            return ["png", "gif", "mp4"].contains(suffixes.last) ? nil : .notImage
+        }
         return format == .markup && !["html", "htm", "svg"].contains(suffixes.last)
             ? .notMarkup : nil
     }
@@ -71,6 +85,11 @@ enum OutputFile {
         return starts.contains(where: first.prefix(32).lowercased().hasPrefix)
             || first.hasPrefix("{\"kind\":") && first.firstRange(of: "\"time_ms\":") != nil
             || lines.contains { $0.hasPrefix("event: step ") || $0.hasPrefix("end: step ") }
+    }
+
+    private static func isImage(_ bytes: [UInt8]) -> Bool {
+        bytes.starts(with: StampedPNG.signature) || bytes.starts(with: "GIF8".utf8)
+            || bytes.dropFirst(4).starts(with: "ftyp".utf8)
     }
 
     private static func isScript(_ lines: [Substring]) -> Bool {

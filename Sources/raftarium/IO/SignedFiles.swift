@@ -1,9 +1,16 @@
 import Platform
 
-/// The files of an export that has a folder of its own. Each ends with a `SignedText` comment.
+/// The files of an export that has a folder of its own. Each ends with a `SignedText` comment, or
+/// is a `StampedPNG`.
 enum SignedFiles {
     /// - Throws: `ExitCode(2)`. If a file of the user's is in the way, nothing is written.
     static func save(_ files: [(path: String, text: String)], creating folder: String) throws {
+        let signed = files.map { (path: $0.path, bytes: Array(SignedText.signing($0.text).utf8)) }
+        try save(signed: signed, creating: folder)
+    }
+
+    static func save(signed files: [(path: String, bytes: [UInt8])], creating folder: String) throws
+    {
         if let foreign = files.first(where: { exists($0.path) && !isOurs($0.path) }) {
             throw reportError(say("cli.export.notOurs", ["file": foreign.path]))
         }
@@ -11,11 +18,12 @@ enum SignedFiles {
             let reason = SystemError(code: errno)
             throw reportError(say("cli.file.unwritable", ["file": folder, "reason": reason]))
         }
-        for file in files { try TextFile.replace(file.path, with: SignedText.signing(file.text)) }
+        for file in files { try TextFile.replace(file.path, withBytes: file.bytes) }
     }
 
     static func isOurs(_ file: String) -> Bool {
-        contents(of: file).flatMap(SignedText.surroundings).map { $0 == ("", "") } ?? false
+        if file.hasSuffix(".png") { return StampedPNG(at: file)?.isUnedited == true }
+        return contents(of: file).flatMap(SignedText.surroundings).map { $0 == ("", "") } ?? false
     }
 
     static func exists(_ file: String) -> Bool {

@@ -6,8 +6,12 @@ enum TextFile {
     /// Links, the file's mode and its owner are preserved.
     /// - Throws: `ExitCode(2)` after printing the file and the reason. The file stays unchanged.
     static func replace(_ path: String, with text: String) throws {
+        try replace(path, withBytes: Array(text.utf8))
+    }
+
+    static func replace(_ path: String, withBytes bytes: [UInt8]) throws {
         do throws(SystemError) {
-            try replaceContents(Array(text.utf8), at: path)
+            try replaceContents(bytes, at: path)
         } catch {
             throw reportError(say("cli.file.unwritable", ["file": path, "reason": error]))
         }

@@ -48,7 +48,7 @@ package struct ScreenAnimation: Sequence, IteratorProtocol {
     var frameStride = 1
     private(set) var skippedFrames = 0
 
-    private let settings: Settings
+    private var settings: Settings
     private var playhead: Playhead
     /// Where the animation is. While it plays the time before a move, `playhead` is one move ahead.
     private var moment: (place: Place, time: VirtualTime)
@@ -58,8 +58,14 @@ package struct ScreenAnimation: Sequence, IteratorProtocol {
     private var screen: CaptionedScreen
     /// Is at `moment`. Nil if only the last frame is wanted.
     private var pacer: Pacer?
-    /// Whether a caption has been shown, so that the way to the next one needs no sentences.
+    /// Whether a caption has been shown, so that the way to the next one has a lesson's pace.
     private var hasShownCaption = false
+    /// What playback says on that way.
+    private var sentences = SentencePlan()
+    /// When the picture last came to rest: at a page, before a jump, or at the end.
+    private var restedAt: Int?
+    /// When the command in the corner appeared, and after which step.
+    private var commandStart = (time: 0, step: 0)
     /// Set during a rehearsal.
     /// The command of the next move, which appears together with its effect.
     private var nextCommand: String?
@@ -124,15 +130,17 @@ package struct ScreenAnimation: Sequence, IteratorProtocol {
         case .skip: catchUp(slowdown)
         case .switchBranch: arrive()
         case .jump:
-            finishSentence()
+            comeToRest()
             leavePage()
             screen.caption = nil
-            screen.command = camera.model.l10n.say("export.goesBack")
+            nextCommand = camera.model.l10n.say("export.goesBack")
+            showCommand()
             arrive()
             if pacer != nil { pacer = Pacer(at: playhead.history) }
             pause(ScreenAnimation.commandHold)
+            planSentences()
         case nil:
-            finishSentence()
+            comeToRest()
             isPlaying = false
             isDirty = true
             hold(ScreenAnimation.finalHold)
@@ -146,10 +154,14 @@ package struct ScreenAnimation: Sequence, IteratorProtocol {
     private static let finalHold = 1_500_000
     /// How long a command is shown before its effect, in microseconds.
     private static let commandHold = 700_000
+    /// How long a command stays in the corner once the cluster has moved on, in microseconds.
+    private static let commandStay = 4_000_000
     /// How long a `wait` without a duration or a caption lasts, in microseconds.
     private static let bareWaitHold = 1_000_000
 
     // MARK: Time
+
+    private var isStill: Bool { pacer == nil }
 
     private var speed: Speed { settings.speed ?? playhead.history.world.options.speed }
 
@@ -167,7 +179,38 @@ package struct ScreenAnimation: Sequence, IteratorProtocol {
     private mutating func showCommand() {
         guard let command = nextCommand.take() else { return }
         screen.command = command
+        commandStart = (now, playhead.history.stepCount)
         isDirty = true
+    }
+
+    private mutating func comeToRest() {
+        finishSentence()
+        sentences = SentencePlan()
+        restedAt = now
+    }
+
+    /// Plays a copy without frames up to the next rest, to see which sentences have time.
+    private mutating func planSentences() {
+        guard settings.hasFrames, hasShownCaption else { return }
+        var ahead: ScreenAnimation = self
+        ahead.settings.hasFrames = false
+        ahead.playhead.progress = nil
+        ahead.restedAt = nil
+        // The animation's own pacer is silent on the way to a caption.
+        var teller = Pacer(at: playhead.history)
+        let opening = SentencePlan.Sentence(time: now, commentary: teller.commentary)
+        var events: [SentencePlan.Sentence] = []
+        ahead.advance()
+        while ahead.restedAt == nil {
+            if teller.follow(ahead.playhead.history) {
+                events.append(SentencePlan.Sentence(time: ahead.now, commentary: teller.commentary))
+            } else if let last = events.indices.last {
+                // Simultaneous candidates, for example, join the same sentence one by one.
+                events[last].commentary = teller.commentary
+            }
+            ahead.advance()
+        }
+        sentences = SentencePlan(opening: opening, events: events, until: ahead.restedAt ?? now)
     }
 
     /// Rests until the present sentence has been read.
@@ -249,6 +292,10 @@ package struct ScreenAnimation: Sequence, IteratorProtocol {
         guard microseconds > 0 else { return }
         let target = now + microseconds
         if isDirty, nextFrame < target { draw(at: Swift.max(nextFrame, now)) }
+        for time in sentences.changes(in: now..<target) where nextFrame < target {
+            isDirty = true
+            draw(at: Swift.max(nextFrame, time))
+        }
         now = target
         let interval = 1_000_000 / settings.framesPerSecond
         nextFrame = Swift.max(nextFrame, (now + interval - 1) / interval * interval)
@@ -261,19 +308,27 @@ package struct ScreenAnimation: Sequence, IteratorProtocol {
         guard isDirty else { return }
         isDirty = false
         guard settings.hasFrames else { return }
-        queue.append(Scene(time: time, change: .frame(frame())))
+        queue.append(Scene(time: time, change: .frame(frame(at: time))))
     }
 
-    private mutating func aimCamera() {
+    private mutating func aimCamera(at time: Int) {
+        let sentence: Commentary? = sentences.commentary(at: time)
+        // The caption stays, dimmed, until a sentence takes over.
+        if sentence != nil { screen.caption = nil }
+        let withoutSentence: Commentary? = screen.caption == nil ? nil : .silence
         camera.model.playback.isPlaying = isPlaying
-        camera.model.playback.commentary = pacer?.commentary
+        camera.model.playback.commentary =
+            hasShownCaption ? sentence ?? withoutSentence : pacer?.commentary
         camera.model.show(moment.place, at: moment.time, speed: settings.speed)
     }
 
-    private mutating func frame() -> ScreenBuffer {
-        aimCamera()
+    private mutating func frame(at time: Int) -> ScreenBuffer {
+        aimCamera(at: time)
         camera.model.scanWholeBranch()
-        return screen.frame(of: camera.model, settings.glyphs)
+        let hasMovedOn: Bool = camera.model.history.stepCount > commandStart.step
+        let isRead: Bool = !isPlaying || time - commandStart.time >= Self.commandStay
+        if hasMovedOn, isRead { screen.command = "" }
+        return screen.frame(of: camera.picture, settings.glyphs)
     }
 
     /// The target length of an animation, in microseconds, when no speed was given.
@@ -305,14 +360,14 @@ package struct ScreenAnimation: Sequence, IteratorProtocol {
         queue.append(Scene(time: now, change: .marker(name)))
         guard item != closingMark else { return }
         leavePage()
-        screen.caption = nil
+        if isStill { screen.caption = nil }
         screen.enter(name)
         isDirty = true
     }
 
     /// Holds a page's picture until its captions are read, and for as long as its `wait` says.
     private mutating func show(_ page: ScriptPage) {
-        finishSentence()
+        comeToRest()
         if !page.captions.isEmpty {
             hasShownCaption = true
             // The caption takes the place of the sentence about its moment.
@@ -331,14 +386,16 @@ package struct ScreenAnimation: Sequence, IteratorProtocol {
         for case .wait(let span) in page.lines.map(\.narration) {
             pause(start + (span?.microseconds ?? ScreenAnimation.bareWaitHold) - now)
         }
+        planSentences()
     }
 
     /// The cluster moves on, so the caption is no longer about the picture.
     private mutating func leavePage() {
         camera.leavePage()
         guard let caption = screen.caption, caption.kind != .aside else { return }
-        screen.caption = ExportCaption(
-            .aside, camera.model.l10n.say("export.earlier", ["caption": caption.text]))
+        // A still has no motion to show that the caption is past.
+        let earlier: String = camera.model.l10n.say("export.earlier", ["caption": caption.text])
+        screen.caption = ExportCaption(.aside, isStill ? earlier : caption.text)
         queue.append(Scene(time: now, change: .caption(nil)))
         isDirty = true
     }
@@ -416,6 +473,6 @@ extension ScreenAnimation {
             animation.arrive()
             animation.advance()
         }
-        return animation.frame()
+        return animation.frame(at: animation.now)
     }
 }

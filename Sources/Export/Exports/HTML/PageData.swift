@@ -166,14 +166,8 @@ struct PageData {
         defer { article.sideView = nil }
         let sentences: [String] = script.sentences(of: page, l10n)
         for (number, text) in sentences.enumerated() {
-            // Narration right after a mark shares the mark's stop.
-            if let lastTextStop, lastTextStop == (place, world.now), let last = rows.last,
-                last.kind == .mark
-            {
-                rows.append(Row(kind: .narration, stop: last.stop, text: text))
-            } else {
-                addTextStop(.narration, text, item, world)
-            }
+            // An event's caption shares the event's stop, so the player's links stay the same.
+            if !script.hasEventCaptions { addNarrationStop(text, item, world) }
             if number == 0 { addScene(world, page: page) }
             article.add(sentence: text, stop: stops.count - 1)
         }
@@ -182,6 +176,19 @@ struct PageData {
         if sentences.isEmpty { addScene(world, page: page) }
         article.add(question: question.text, answer: question.answer, stop: stops.count - 1)
         addTextStop(.answer, question.answer, item, world)
+    }
+
+    private mutating func addNarrationStop(
+        _ text: String, _ item: ScriptOutline.Item, _ world: Simulation
+    ) {
+        // Narration right after a mark shares the mark's stop.
+        if let lastTextStop, lastTextStop == (place, world.now), let last = rows.last,
+            last.kind == .mark
+        {
+            rows.append(Row(kind: .narration, stop: last.stop, text: text))
+        } else {
+            addTextStop(.narration, text, item, world)
+        }
     }
 
     /// Makes the scene at the last stop that of the article's next sentences.
@@ -261,9 +268,10 @@ struct PageData {
         }
     }
 
-    /// Ends a live page that has no narration with an invitation to take control.
+    /// Ends a live page that has no narration of its author's with an invitation to take control.
     private mutating func addInvitation() {
-        guard let live, !article.hasNarration, let world = script.history.world(at: place) else {
+        let isNarrated: Bool = article.hasNarration && !script.hasEventCaptions
+        guard let live, !isNarrated, let world = script.history.world(at: place) else {
             return
         }
         addStop(step: world.steps, world, isRead: true)

@@ -1,4 +1,5 @@
 import TerminalUI
+import Visualizer
 
 /// A caption with its code spans, bold text and links. Everything else in it is text.
 struct CaptionMarkup {
@@ -21,7 +22,7 @@ struct CaptionMarkup {
 
     /// The text without line breaks, and with control characters spelled out.
     static func oneLine(_ text: String) -> String {
-        TextMetrics.escaped(text.split { $0 == "\n" || $0 == "\t" }.joined(separator: " "))
+        TextMetrics.escaped(text.unwrapped.split(separator: "\t").joined(separator: " "))
     }
 
     private static func parse(_ text: Substring, hasLinks: Bool) -> [Part] {

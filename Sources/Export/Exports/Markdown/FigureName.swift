@@ -1,5 +1,8 @@
 import TerminalUI
 
+/// The format of a figure's file, by its extension.
+package enum FigureFormat: String, CaseIterable, Sendable { case svg, png }
+
 /// The name of a figure's file, such as `page-03.svg`.
 package struct FigureName: Hashable, Comparable, CustomStringConvertible {
     enum Kind: String { case page, ladder }
@@ -7,27 +10,40 @@ package struct FigureName: Hashable, Comparable, CustomStringConvertible {
     /// Nil for a name that the author has chosen.
     private(set) var kind: Kind?
     private(set) var number = 0
-    package let description: String
+    /// The name without its extension.
+    let stem: String
+    package private(set) var format = FigureFormat.svg
+
+    package var description: String { "\(stem).\(format.rawValue)" }
 
     package var isAuthors: Bool { kind == nil }
 
     init(_ kind: Kind, _ number: Int) {
         self.kind = kind
         self.number = number
-        description = "\(kind.rawValue)-\(number.zeroPadded(to: 2)).svg"
+        stem = "\(kind.rawValue)-\(number.zeroPadded(to: 2))"
     }
 
     package init?(_ name: String) {
-        guard name.hasSuffix(".svg") else { return nil }
-        description = name
+        guard let format = FigureFormat.allCases.first(where: { name.hasSuffix(".\($0.rawValue)") })
+        else { return nil }
+        self.format = format
+        stem = String(name.dropLast(format.rawValue.count + 1))
         let parts: [Substring] = name.split { $0 == "-" || $0 == "." }
         // A narrow type leaves room to count on from any number.
         guard parts.count == 3, let kind = Kind(rawValue: String(parts[0])),
             let number = Int32(parts[1]),
-            FigureName(kind, Int(number)).description == name
+            FigureName(kind, Int(number)).stem == stem
         else { return }
         self.kind = kind
         self.number = Int(number)
+    }
+
+    /// The same name with another extension.
+    package func converted(to format: FigureFormat) -> FigureName {
+        var name: FigureName = self
+        name.format = format
+        return name
     }
 
     package static func < (one: Self, other: Self) -> Bool {
@@ -46,7 +62,8 @@ package struct FigureLink {
     package static func all(in text: String) -> [FigureLink] {
         var links: [FigureLink] = []
         var start: String.Index = text.startIndex
-        for suffix in text.ranges(of: ".svg") {
+        let suffixes = FigureFormat.allCases.flatMap { text.ranges(of: ".\($0.rawValue)") }
+        for suffix in suffixes.sorted(by: { $0.lowerBound < $1.lowerBound }) {
             let before: Substring = text[start..<suffix.upperBound]
             let path = String(
                 before.reversed().prefix { !"(<\"'=:".contains($0) && !$0.isNewline }.reversed())

@@ -5,7 +5,7 @@ package struct FigurePlan {
     /// The figures' files with their contents, both new and refreshed.
     package private(set) var files: [(name: FigureName, svg: String)] = []
     /// The story's figures whose page it no longer has.
-    package let unmatched: [FigureName]
+    package private(set) var unmatched: [FigureName]
     /// The names in use that belong to its pages.
     package var matched: Set<FigureName> { Set(matches.keys) }
 
@@ -25,9 +25,11 @@ package struct FigurePlan {
     /// - Parameters:
     ///   - stored: the files that must keep their pages, with their contents.
     ///   - links: the links into the folder that must keep theirs, even if their file is missing.
+    ///   - format: that of new files.
+    ///   - converts: whether the files in another format get a copy in this one.
     package init(
         _ article: MarkdownArticle, folder: String, keeping stored: [FigureName: String],
-        links: [FigureLink], rewritesText: Bool
+        links: [FigureLink], rewritesText: Bool, format: FigureFormat, converts: Bool
     ) {
         self.article = article
         self.folder = folder
@@ -40,6 +42,16 @@ package struct FigurePlan {
             knownPages.formUnion(match.pages)
             assign(match.figure, to: name, owner: match.pages[0])
         }
+        for (name, match) in matches.sorted(by: { $0.key < $1.key }) where name.format != format {
+            let copy: FigureName = name.converted(to: format)
+            let isWanted: Bool = converts || taken.contains(copy)
+            guard isWanted, stored[copy] == nil, matches[copy] == nil else { continue }
+            assign(match.figure, to: copy, owner: match.pages[0])
+            unmatched.removeAll { $0 == copy }
+        }
+        for (index, name) in names where indexes[name.converted(to: format)] == index {
+            names[index] = name.converted(to: format)
+        }
         let isFolderNew: Bool = taken.isEmpty
         for (index, figure) in article.figures.enumerated() where names[index] == nil {
             let highest: Int = taken.filter { $0.kind == figure.name.kind }.max()?.number ?? 0
@@ -47,7 +59,7 @@ package struct FigurePlan {
                 isFolderNew ? figure.name : FigureName(figure.name.kind ?? .page, highest + 1)
             if !isFolderNew { taken.insert(name) }
             newFigures.insert(index)
-            assign(index, to: name, owner: figure.pages[0].key)
+            assign(index, to: name.converted(to: format), owner: figure.pages[0].key)
         }
     }
 
@@ -56,7 +68,9 @@ package struct FigurePlan {
 
     /// The Markdown of the pages that are new or have a new figure, with the headings that an
     /// edited article lacks.
-    package func additions(to edited: String) -> String {
+    /// - Parameter isComplete: whether it has all pages, for an article that shows none of them.
+    package func additions(to edited: String, isComplete: Bool) -> String {
+        let newFigures: Set<Int> = isComplete ? Set(article.figures.indices) : newFigures
         let withNewFigure: [String] = newFigures.flatMap { article.figures[$0].pages.map(\.key) }
         let oldPages: Set<String> = knownPages.subtracting(withNewFigure)
         var heading: [String] = []
@@ -95,8 +109,24 @@ package struct FigurePlan {
 
     /// The files whose pages have other names in a new folder.
     package var renumbered: [FigureName] {
-        matches.filter { !$0.key.isAuthors && article.figures[$0.value.figure].name != $0.key }.keys
-            .sorted()
+        matches.filter { name, match in
+            !name.isAuthors && article.figures[match.figure].name.stem != name.stem
+        }.keys.sorted()
+    }
+
+    /// The captions that are above another page's figure, each with that file and its own.
+    /// - Parameter links: an article's links into the folder, in order.
+    package func misplacedCaptions(among links: [FigureLink]) -> [(
+        caption: String, above: FigureName, own: FigureName
+    )] {
+        let own: [MisplacedCaptions.Link] = links.compactMap {
+            guard indexes[$0.name] != nil || unmatched.contains($0.name) else { return nil }
+            return MisplacedCaptions.Link(
+                name: $0.name, figure: indexes[$0.name], precedingText: $0.precedingText)
+        }
+        return MisplacedCaptions(of: article, among: own).all.compactMap { caption, above, figure in
+            names[figure].map { (caption, above, $0) }
+        }
     }
 
     /// The new figures that follow an old one. Their numbers don't tell where they belong.

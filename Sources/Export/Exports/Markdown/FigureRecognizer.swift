@@ -61,7 +61,8 @@ struct FigureRecognizer {
             story.matches[name] = match(byCaptions: stamp.pages).map { notingChange(of: name, $0) }
         }
         for (name, stamp) in own where story.matches[name] == nil {
-            let claimed = Set(story.matches.values.map(\.figure))
+            // A figure may be there in both formats.
+            let claimed = Set(story.matches.filter { $0.key.stem != name.stem }.map(\.value.figure))
             story.matches[name] =
                 stamp.picture == nil
                 ? match(byCaptions: inferredPages(of: name))
@@ -170,7 +171,7 @@ struct FigureRecognizer {
     private static let longestSVGHeader = 1_000
 
     /// A text without all that escaping or a formatter may have changed.
-    private static func letters(_ text: Substring) -> String {
+    static func letters(_ text: Substring) -> String {
         let markup: [String] = ["&lt;", "&gt;", "&amp;", "<strong>", "</strong>"]
         return markup.reduce(String(text)) { $0.replacing($1, with: "") }.filter {
             $0.isLetter || $0.isNumber

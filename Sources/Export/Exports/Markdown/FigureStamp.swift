@@ -48,7 +48,7 @@ package struct FigureStamp: Equatable {
         series == other.series && pages.first == other.pages.first
     }
 
-    var comment: String {
+    package var comment: String {
         let first: String = Self.pagesOpening + ([story] + pages).joined(separator: " ") + " -->\n"
         guard let picture else { return first }
         return first + "\(Self.pictureOpening)\(series) \(picture.scene) \(picture.view) -->\n"

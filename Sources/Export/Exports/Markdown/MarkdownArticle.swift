@@ -13,6 +13,8 @@ package struct MarkdownArticle {
         /// The levels of detail to try for each section's ladder diagram, until one is short
         /// enough; empty for no diagrams.
         package var ladders: [Detail] = []
+        /// Whether the ladder diagrams repeat the captions.
+        package var hasLadderCaptions = true
 
         package init(theme: Theme) { self.theme = theme }
     }
@@ -168,7 +170,8 @@ package struct MarkdownArticle {
         of span: ExportSource.Span, in section: (number: Int, key: String), _ script: ExportSource
     ) {
         for detail in options.ladders {
-            var diagram = LadderSVG(theme: options.theme, detail: detail)
+            var diagram = LadderSVG(
+                theme: options.theme, detail: detail, hasCaptions: options.hasLadderCaptions)
             diagram.isFigure = true
             let layout: LadderLayout = diagram.layout(script, span: span)
             guard let first = layout.slots.first, let last = layout.slots.last else { return }

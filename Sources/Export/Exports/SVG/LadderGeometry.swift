@@ -5,7 +5,7 @@ import TerminalUI
 struct LadderGeometry {
     static let margin = 28
     static let time = 58
-    private static let halfRow = 20
+    static let halfRow = 20
     /// The width of ten average letters.
     private static let tenLetters = 74
     /// The gap between the lanes and the text on either side.

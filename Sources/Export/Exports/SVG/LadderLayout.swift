@@ -1,5 +1,5 @@
-import RaftSim
 import Narrators
+import RaftSim
 import TerminalUI
 
 /// The contents of a ladder diagram in order, without coordinates. Vertical positions are counted
@@ -46,6 +46,12 @@ struct LadderLayout {
         let role: Role?
     }
 
+    /// What the author says about the rows above it.
+    struct Caption {
+        let position: Int
+        let lines: [String]
+    }
+
     /// What the diagram leaves out.
     private(set) var notes: [String] = []
     let nodes: [NodeID]
@@ -58,6 +64,8 @@ struct LadderLayout {
     private(set) var arrows: [Arrow] = []
     private(set) var segments: [Segment] = []
     private(set) var marks: [(position: Int, name: String)] = []
+    private(set) var captions: [Caption] = []
+    private let hasCaptions: Bool
     /// The position of the bottom of the diagram.
     private(set) var end = 1
 
@@ -66,7 +74,11 @@ struct LadderLayout {
     /// Each event's position: at its own row, or between the neighboring rows.
     private var positions: [Int] = []
 
-    init(_ timeline: ScriptOutline, detail: Detail, textColumns: Int = LadderLayout.wideText) {
+    init(
+        _ timeline: ScriptOutline, detail: Detail, textColumns: Int = LadderLayout.wideText,
+        hasCaptions: Bool = true
+    ) {
+        self.hasCaptions = hasCaptions
         self.textColumns = textColumns
         nodes = Array(NodeSet(first: timeline.nodeCount))
         l10n = timeline.l10n
@@ -83,7 +95,8 @@ struct LadderLayout {
         positions = Array(repeating: 1, count: timeline.events.count)
         var items = timeline.items[...]
         var position = 0
-        let breaks: Set<Int> = Set(items.filter { name(of: $0) != nil }.map(\.event))
+        let breaks = Set(
+            items.filter { name(of: $0) != nil || !caption(of: $0).isEmpty }.map(\.event))
         let chunks: ChunkRuns? = detail == .phases ? nil : ChunkRuns(timeline, breaks: breaks)
         let rows = LadderRows(timeline, detail: detail)
         for row in timeline.eventList.rows {
@@ -156,7 +169,21 @@ struct LadderLayout {
         }
     }
 
+    /// The lines of a page's captions; none for any other item.
+    private func caption(of item: ScriptOutline.Item) -> [String] {
+        guard hasCaptions, case .page(let page) = item.content else { return [] }
+        // Captions are bold, which takes about a sixth more room. An answer repeats its question.
+        let columns: Int = textColumns * 5 / 6
+        return ExportCaption.all(of: page).filter { $0.kind != .question }.flatMap {
+            TextMetrics.wrap($0.text, columns: columns)
+        }
+    }
+
     private mutating func note(_ item: ScriptOutline.Item, after position: Int) -> Int {
+        if case let lines = caption(of: item), !lines.isEmpty {
+            captions.append(Caption(position: position + 2, lines: lines))
+            return position + 1 + lines.count
+        }
         guard let name = name(of: item) else { return position }
         marks.append((position + 2, name))
         if case .jump = item.content { jumps.append((item.event, position + 2, item.roles)) }

@@ -9,8 +9,10 @@ package struct LadderSVG {
     package let detail: Detail
     /// Whether it is part of an article, which is narrow and has its own title.
     var isFigure = false
+    private let hasCaptions: Bool
 
-    package init(theme: Theme, detail: Detail) {
+    package init(theme: Theme, detail: Detail, hasCaptions: Bool = true) {
+        self.hasCaptions = hasCaptions
         self.theme = theme
         self.detail = detail
     }
@@ -23,7 +25,9 @@ package struct LadderSVG {
         let outline = ScriptOutline(script, span, skippingIdle: detail != .phases)
         return LadderLayout(
             outline, detail: detail,
-            textColumns: isFigure ? LadderLayout.narrowText : LadderLayout.wideText)
+            textColumns: isFigure ? LadderLayout.narrowText : LadderLayout.wideText,
+            // The rows already tell the main events.
+            hasCaptions: hasCaptions && !script.hasEventCaptions)
     }
 
     func svg(_ script: ExportSource, _ layout: LadderLayout) -> String {
@@ -47,6 +51,7 @@ package struct LadderSVG {
             }
             heads(layout, size, in: &svg)
             for (position, name) in layout.marks { mark(name, y: size.y(position), size, in: &svg) }
+            for caption in layout.captions { self.caption(caption, size, in: &svg) }
             for segment in layout.segments { lane(segment, size, in: &svg) }
             for arrow in layout.arrows { self.arrow(arrow, size, in: &svg) }
             // Draw the labels after all lines, so that no line runs through a word.
@@ -116,6 +121,27 @@ package struct LadderSVG {
         svg.words(
             name, at: (size.textX, y - 7),
             ["fill": paint, "font-size": "14", "font-weight": "bold"])
+    }
+
+    /// A pale band across the lanes, with the author's words where the rows have their sentences.
+    private func caption(
+        _ caption: LadderLayout.Caption, _ size: LadderGeometry, in svg: inout SVGWriter
+    ) {
+        let padding = 5
+        let top: Int = size.y(caption.position) - LadderGeometry.halfRow / 2 - padding
+        svg.element(
+            "rect",
+            [
+                "x": "\(LadderGeometry.margin)", "y": "\(top)",
+                "width": "\(size.width - 2 * LadderGeometry.margin)",
+                "height": "\(caption.lines.count * LadderGeometry.halfRow + 2 * padding)",
+                "rx": "6", "fill": theme.hexColor(.eventMark), "fill-opacity": "0.16",
+            ])
+        for (number, text) in caption.lines.enumerated() {
+            svg.words(
+                text, at: (size.textX, size.y(caption.position + number) + 5),
+                ["fill": theme.hexColor(.text), "font-size": "14", "font-weight": "bold"])
+        }
     }
 
     // MARK: Messages

@@ -9,6 +9,9 @@ package struct ScreenSVG {
     /// The size of a cell in SVG units. In common monospace fonts a letter is 0.6 em wide.
     static let cell = (width: 12, height: 26)
     private static let fontSize = 20
+    /// A Chinese character is 1 em wide, so at this size it fills its two cells. That holds even in
+    /// librsvg, which ignores `textLength`.
+    private static let squareFontSize = 2 * cell.width
     private static let baseline = 19
     private static let margin = 24
 
@@ -51,10 +54,14 @@ package struct ScreenSVG {
         (size.width * cell.width, size.height * cell.height)
     }
 
+    static func extentWithMargins(of size: Size) -> (width: Int, height: Int) {
+        let (width, height) = extent(of: size)
+        return (width + 2 * margin, height + 2 * margin)
+    }
+
     /// The whole SVG document: the background, with `body` drawn inside the margins.
     func document(_ size: Size, _ body: (inout SVGWriter) -> Void) -> String {
-        let (inner, tall) = ScreenSVG.extent(of: size)
-        let (width, height) = (inner + 2 * ScreenSVG.margin, tall + 2 * ScreenSVG.margin)
+        let (width, height) = ScreenSVG.extentWithMargins(of: size)
         var svg = SVGWriter()
         svg.element(
             "svg",
@@ -184,6 +191,7 @@ package struct ScreenSVG {
                 [
                     "textLength": "\((x - start) * Self.cell.width)",
                     "lengthAdjust": first.isWide ? "spacing" : "spacingAndGlyphs",
+                    "font-size": first.isWide ? "\(Self.squareFontSize)" : nil,
                     "fill": paint(style),
                     "font-weight": style.modifiers.contains(.bold) ? "bold" : nil,
                     "font-style": style.modifiers.contains(.italic) ? "italic" : nil,

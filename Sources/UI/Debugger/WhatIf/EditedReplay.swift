@@ -3,7 +3,8 @@ import RaftSim
 
 /// Builds a branch in which actions are removed, replaced or inserted, and all later actions and
 /// narration happen again at their virtual times. In a story with captions, they stay on their
-/// steps instead, as long as the edit has only shifted the times of those steps.
+/// steps instead, as long as the edit has only shifted the times of those steps. After that,
+/// `NarrationPlacer` finds the captions' events.
 ///
 /// It works on a copy of the session and in short slices, so it can be canceled.
 package struct EditedReplay: Sendable {
@@ -11,6 +12,8 @@ package struct EditedReplay: Sendable {
     private enum Cue {
         case action, end
         case narration(Narrated)
+
+        var isEnd: Bool { if case .end = self { true } else { false } }
     }
 
     /// The copy of the session, whose current branch is the new one.
@@ -26,6 +29,11 @@ package struct EditedReplay: Sendable {
     private var cues: ArraySlice<(after: Int, cue: Cue)> = []
     /// Whether the new branch has taken the same steps as the original so far.
     private var isInStep = false
+    private var placer: NarrationPlacer
+    /// Whether an action waits for the event of the caption before it, as its author did.
+    package var waitsForCaptions = false
+    /// How long the actions have waited so far. Everything after them is that much later.
+    private var delay = Duration.zero
 
     /// The simulated steps of one slice, which takes a few hundredths of a second.
     private static let slice = 4_096
@@ -96,6 +104,7 @@ package struct EditedReplay: Sendable {
         (source, original, end) = (history, BranchReader(history.branch), history.branch.tip.time)
         (self.session, self.commands) = (session, commands)
         intent = IntentKeeper(commands)
+        placer = NarrationPlacer(for: narration, of: history, after: session.history?.moves ?? 0)
         reported = session.history?.events.endIndex ?? 0
         for item in narration { cues.append((item.place.moves, .narration(item))) }
         for move in actions { cues.append((move - 1, .action)) }
@@ -134,15 +143,18 @@ package struct EditedReplay: Sendable {
             if case .narration(let item) = cue, let before { time = before.lastStepAt + item.later }
             var steps =
                 time > end || before?.hasFinished(time) == true ? nil : before?.steps(at: time)
+            let originalTime: VirtualTime = time
             if isInStep, let before, let same = counterpart(of: time, in: before) {
                 (time, steps) = same
                 end = max(end, time)
             } else {
                 isInStep = false
+                if !cue.isEnd { time = time + delay }
             }
             guard run(until: min(time, end), steps: steps ?? .max, &budget, observe) else { break }
             guard let before, time <= end else { return cues.removeAll() }
             if let action {
+                if waitsForCaptions { time = time + waitForCaptions(observe) }
                 intent.replay(action, after: after, of: source, before, at: time, in: &session)
             }
             report(observe)
@@ -150,11 +162,35 @@ package struct EditedReplay: Sendable {
                 // Attached code may take longer to time out. Leave it the time that followed.
                 end = world.now + (original.branch.tip.time - original.world(after: after + 1).now)
             }
-            if case .narration(let item) = cue { intent.replay(item, at: time, in: &session) }
+            switch cue {
+            case .narration(let item) where NarrationPlacer.places(item.narration):
+                placer.add(item, from: isInStep ? nil : originalTime, at: history.exactPlace)
+            case .narration(let item): intent.replay(item, at: time, in: &session)
+            case .end:
+                extend(toMove: placer.neededMoves(in: history), observe)
+                placer.write(to: &session)
+            case .action: break
+            }
             cues.removeFirst()
             budget -= 32
         }
         session.noteProgress()
+    }
+
+    /// Runs until the events of the captions since the last action have happened.
+    /// - Returns: how long that took.
+    private mutating func waitForCaptions(_ observe: (Event, Simulation) -> Void) -> Duration {
+        let start: VirtualTime = world.now
+        let replay: History = history
+        extend(toMove: placer.takeAwaitedMoves(in: replay), observe)
+        let waited: Duration = world.now - start
+        delay = delay + waited
+        end = end + waited
+        return waited
+    }
+
+    private mutating func extend(toMove move: Int?, _ observe: (Event, Simulation) -> Void) {
+        while history.moves < move ?? 0, commands.extend(&session, until: .end) { report(observe) }
     }
 
     /// Where the new branch has come as far as the original had at some time, with the number of

@@ -9,7 +9,7 @@ extension Model {
         show(page.view)
     }
 
-    mutating func show(_ view: ShownView?) {
+    package mutating func show(_ view: ShownView?) {
         guard let view else { return }
         selection.show(view, in: world)
         showDetails(of: view)

@@ -156,8 +156,7 @@ package struct Prompt: Mode, Hashable, Sendable {
         let last = text.lastIndex { !$0.isNewline && $0 != " " }
         let trimmed = last.map { String(text[...$0]) } ?? ""
         keepsTypo = true
-        let joined: String = trimmed.split(separator: "\n").joined(separator: " ")
-        let excess = field.insert(kind == .command && !isInCaption ? trimmed : joined)
+        let excess = field.insert(kind == .command && !isInCaption ? trimmed : trimmed.unwrapped)
         guard excess > 0 else { return [] }
         return [.show(.error(model.l10n.say("notice.pasteTooLong", count: excess)))]
     }

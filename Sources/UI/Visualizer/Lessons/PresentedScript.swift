@@ -5,6 +5,8 @@ import Scenes
 /// A walkthrough as a presenter plays it: the stops, and the narration that leads to each.
 struct PresentedScript: Sendable {
     let title: String?
+    /// Whether it is a recording, which presents only the branch on which it ended.
+    let isLinear: Bool
     /// The narration that the audience sees, in order.
     private(set) var items: [Narrated]
     private(set) var stops: [ScriptPage]
@@ -22,7 +24,11 @@ struct PresentedScript: Sendable {
         title = walkthrough.title
         items = walkthrough.presentedItems.filter { $0.narration.isPresented }
         original = items
-        end = walkthrough.runner.history?.exactPlace ?? ExactPlace(Place(branch: 0, moves: 0))
+        isLinear = walkthrough.isLinear
+        let history: History? = walkthrough.runner.history
+        end =
+            (isLinear ? history?.endBeforeLookingAhead(of: items) : nil) ?? history?.exactPlace
+            ?? ExactPlace(Place(branch: 0, moves: 0))
         start = items.first?.exactPlace ?? ExactPlace(Place(branch: end.place.branch, moves: 0))
         stops = ScriptPage.pages(of: items, end: end)
         let focuses = items.compactMap(\.narration.focus)

@@ -90,7 +90,8 @@ extension Model {
         let lines = text.split(separator: "\n")
         // A terminal without bracketed paste sends a paragraph like this.
         if input.prompt?.isInCaption == true, lines.count > 1,
-            lines[1].contains(" ") || lines[1].hasSuffix("."),
+            lines[1].contains(" ") || lines[1].hasSuffix(".")
+                || lines[1].contains(where: \.isWrittenWithoutSpaces),
             !lines[1].hasPrefix(":")
         {
             return [.paste(text)]

@@ -183,8 +183,10 @@ struct StatusLine: ModelLocalizing {
     private var position: [Part] {
         let history = model.history
         var parts: [Part] = []
+        // A recording's other branches are its author's drafts.
+        let presentsRecording: Bool = model.isOnScript && model.lessonState.script?.isLinear == true
         if history.branches.count > 1, !model.preferences.isExport, model.focusedPage == nil,
-            model.lessonState.shownTour == nil
+            model.lessonState.shownTour == nil, !presentsRecording
         {
             let name = TextMetrics.truncated(history.branch.name, columns: 20, glyphs: model.glyphs)
             parts.append(Part(forms: [say("status.on", ["name": name])], place: .position))

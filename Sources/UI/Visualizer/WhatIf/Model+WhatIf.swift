@@ -113,16 +113,23 @@ extension Model {
         let end = entry.map { line == nil ? $0.moves.upperBound + 1 : first + 1 } ?? first
         // The copy continues the recording, so no line may be waiting in both.
         recording.keep(player.takeRecord(isFinal: false))
-        let whatIf = try EditedReplay(
+        var whatIf = try EditedReplay(
             replacing: first..<end, with: new, at: isAtCursor ? world.now : old?.time, in: runner,
             commands)
+        whatIf.waitsForCaptions = isOwnWalkthrough
         searches.start(whatIf)
         advanceSearch()
     }
 
-    /// Continues on the new branch, and compares it with the original.
+    /// Whether an edit revises the user's walkthrough. In an opened script, it is an experiment.
+    private var isOwnWalkthrough: Bool {
+        lessonState.script == nil && runner.narrationHere.contains(where: \.narration.isCaption)
+    }
+
+    /// Continues on the new branch. After an experiment, compares it with the original.
     mutating func adopt(_ whatIf: EditedReplay) {
         let (original, options) = (history.exactPlace, world.options)
+        let isRevision: Bool = isOwnWalkthrough
         var edit = whatIf.intent.edit
         // A chain of causes may have raised the level of detail.
         while stepOutOfCause() {}
@@ -134,7 +141,7 @@ extension Model {
         }
         lessonState.visitedPage = nil
         let unchecked = runner.narrationHere.count(where: \.isUnchecked)
-        if unchecked > 0 {
+        if unchecked > 0, !isRevision {
             edit.notes.insert(
                 l10n.say(
                     "whatIf.uncheckedNote", count: unchecked,
@@ -148,8 +155,21 @@ extension Model {
         synchronize()
         updateForecast()
         clearNotice()
+        if isRevision { return showNotice(ofRevision: edit, unchecked: unchecked) }
         apply(
             ComparisonOverlay.compare(
                 history.current, original.place.branch, madeBy: edit, in: self))
+    }
+
+    private mutating func showNotice(ofRevision edit: BranchEdit, unchecked: Int) {
+        var parts: [String] = [
+            unchecked == 0
+                ? l10n.say("whatIf.noneUnchecked")
+                : l10n.say("whatIf.uncheckedCount", count: unchecked, ["list": l10n.key(.whatIf)])
+        ]
+        if !edit.notes.isEmpty {
+            parts.append(l10n.say("whatIf.seeNotes", count: edit.notes.count))
+        }
+        showNotice(parts.joined(separator: "; "))
     }
 }

@@ -1,0 +1,96 @@
+import Narrators
+import RaftSim
+
+/// Puts a branch's captions, marks and views on the branch that replays it.
+///
+/// In a story with captions, a line that stood at a stop goes to the same news about the same
+/// subject. Any other line stays where the replay was when its time came.
+struct NarrationPlacer: Sendable {
+    private struct Line: Sendable {
+        let item: Narrated
+        let placeByTime: ExactPlace
+        /// The original's stop that it stood at.
+        let stop: StopList.Stop?
+    }
+
+    private let source: History
+    private let fork: Int
+    /// Nil if no caption follows the fork.
+    private let original: StopList?
+    private var lines: [Line] = []
+    /// How many of the lines an action has already waited for.
+    private var awaitedCount = 0
+
+    init(for narration: [Narrated], of source: History, after fork: Int) {
+        self.source = source
+        self.fork = fork
+        let hasCaptions: Bool = narration.contains(where: \.narration.isCaption)
+        original = hasCaptions ? StopList(of: source, after: fork) : nil
+    }
+
+    /// Whether a line belongs to the story, unlike a check, which is about the original alone.
+    static func places(_ narration: Narration) -> Bool {
+        switch narration {
+        case .say, .mark, .ask, .wait, .look: true
+        case .expect, .goal, .title, .teaches, .unsay, .forbid, .check: false
+        }
+    }
+
+    /// - Parameters:
+    ///   - time: the line's time in the original; nil if `place` is known to have its event.
+    ///   - place: how far the replay has come.
+    mutating func add(_ item: Narrated, from time: VirtualTime?, at place: ExactPlace) {
+        let point: StopList.Point? = time.map { StopList.Point(moves: item.place.moves, time: $0) }
+        lines.append(Line(item: item, placeByTime: place, stop: point.flatMap(stop)))
+    }
+
+    /// How many moves the replay needs for the news of the lines since the last call; nil if that
+    /// news doesn't come by itself.
+    mutating func takeAwaitedMoves(in replay: History) -> Int? {
+        defer { awaitedCount = lines.count }
+        return points(of: lines[awaitedCount...], in: replay).compactMap { $0?.moves }.max()
+    }
+
+    /// The same for all lines.
+    func neededMoves(in replay: History) -> Int? {
+        points(of: lines[...], in: replay).compactMap { $0?.moves }.max()
+    }
+
+    /// Adds the lines to a finished replay, whose cursor then returns to the tip.
+    func write(to session: inout SessionRunner) {
+        guard !lines.isEmpty, let replay = session.history else { return }
+        for (line, point) in zip(lines, points(of: lines[...], in: replay)) {
+            if let point, point.moves <= replay.tipMoves {
+                session.history?.go(toMove: point.moves, clock: point.time)
+            } else {
+                session.history?.go(to: line.placeByTime)
+            }
+            _ = session.run(SessionLine(repeating: line.item))
+        }
+        session.history?.go(to: replay.exactPlace)
+    }
+
+    private func stop(at point: StopList.Point) -> StopList.Stop? {
+        guard let stop = original?.stops.last(where: { $0.start == point || $0.end == point })
+        else { return nil }
+        guard stop.subject.isAftermath else { return stop }
+        // The author saw no stop where only the next action has made a change the last one.
+        var withoutAction: History = source
+        withoutAction.forkTrial(afterMove: point.moves)
+        return StopSubject(in: withoutAction) == nil ? nil : stop
+    }
+
+    /// Where each line's news is in the replay, which may be beyond its tip.
+    private func points(of lines: ArraySlice<Line>, in replay: History) -> [StopList.Point?] {
+        guard let original, lines.contains(where: { $0.stop != nil }) else {
+            return lines.map { _ in nil }
+        }
+        let new = StopList(of: replay, after: fork)
+        return lines.map { line in
+            guard let old = line.stop, let stop = original.counterpart(of: old, in: new) else {
+                return nil
+            }
+            return line.item.place.moves == old.end.moves ? stop.end : stop.start
+        }
+    }
+}

@@ -1,0 +1,82 @@
+import RaftSim
+
+/// What an event tells about whom, without the indexes, terms and times that a changed past shifts.
+struct StopNews: Sendable {
+    private enum Kind: Equatable {
+        case stage(Milestone)
+        case role(Role)
+        /// Any other event, by its name.
+        case other(String)
+    }
+
+    private struct Request: Sendable {
+        let command: UserRequest.Command
+        let node: NodeID
+        /// Nil for attached code.
+        let sentAt: VirtualTime?
+
+        /// Commands that are proposed together share their stops, and an edited one keeps its time.
+        func isSame(as other: Request) -> Bool {
+            let isSentTogether: Bool = sentAt != nil && sentAt == other.sentAt && node == other.node
+            return command == other.command || isSentTogether
+        }
+    }
+
+    private let kind: Kind
+    private let nodes: [NodeID]
+    /// The user's requests of which it is a stage. The first is the one that it names.
+    private let requests: [Request]
+    /// Whether it stands for the last change that follows the event.
+    private(set) var isAftermath = false
+
+    /// - Parameter world: the cluster soon after the event, while it still knows the request.
+    init(_ event: Event, in world: Simulation) {
+        requests = Self.requests(of: event, in: world)
+        // A write or a compaction is the same, whichever node happens to be the fastest.
+        let isAboutNodes: Bool = requests.isEmpty && event.milestone?.isAboutCompaction != true
+        nodes = isAboutNodes ? Self.nodes(of: event) : []
+        switch event.kind {
+        case .fact(.election(.roleChanged(let change))): kind = .role(change.to)
+        case .observed(.became(let role, _)): kind = .role(role)
+        case .fact(.leader(.commitAdvanced)) where !requests.isEmpty: kind = .stage(.committed)
+        default: kind = event.milestone.map(Kind.stage) ?? .other(event.kind.descriptor.name)
+        }
+    }
+
+    var aftermath: StopNews {
+        var news: StopNews = self
+        news.isAftermath = true
+        return news
+    }
+
+    /// Whether other news says the same about the same subject, and perhaps more.
+    func isTold(by other: StopNews) -> Bool {
+        guard kind == other.kind, nodes == other.nodes, isAftermath == other.isAftermath else {
+            return false
+        }
+        guard let request = requests.first else { return other.requests.isEmpty }
+        return other.requests.contains(where: request.isSame)
+    }
+
+    private static func requests(of event: Event, in world: Simulation) -> [Request] {
+        guard let named = world.userRequest(of: event) else { return [] }
+        let sentAt: VirtualTime? = world.requests.record(event.request)?.sentAt
+        let own = Request(command: named.command, node: named.node, sentAt: sentAt)
+        guard event.milestone == .committed else { return [own] }
+        // One commit may cover several writes, and names only the newest.
+        return [own]
+            + world.requests.records.filter { $0.committedAt == event.time }.map {
+                Request(command: .payload($0.payload), node: $0.node, sentAt: $0.sentAt)
+            }
+    }
+
+    /// Its own node, and those that it names, such as the receiver of a snapshot.
+    private static func nodes(of event: Event) -> [NodeID] {
+        // Whose vote arrives first is chance.
+        if case .fact(.election) = event.kind { return [event.node] }
+        return [event.node]
+            + event.kind.descriptor.operands.compactMap {
+                if case .node(let node) = $0.value { node } else { nil }
+            }
+    }
+}

@@ -1,0 +1,54 @@
+import Exports
+
+/// Makes the PNG, GIF or MP4 data of one output, and shows the progress. It writes no file of the
+/// user's, so a failure or an interruption leaves none half written.
+struct ImageExport {
+    /// The output's name, for messages.
+    let target: String
+    let progress: ExportProgress
+
+    /// The percentages at which a film's frames are all laid out, and all drawn.
+    static let filmStages = (laidOut: 15, drawn: 85)
+
+    /// Each SVG at twice its size, which keeps it sharp on a phone.
+    /// - Throws: `ExitCode(2)` after printing the reason.
+    func pngs(of svgs: [String]) throws -> [[UInt8]] {
+        guard !svgs.isEmpty else { return [] }
+        try ImageTool.require([.rasterizer], for: target)
+        return try reporting { [progress] () throws(ImageTool.Failure) in
+            var images = try Rasterizer()
+            for svg in svgs { try images.add(svg) }
+            try images.draw(["--zoom", "2"]) { progress.report(percent: $0) }
+            return try svgs.indices.map { index throws(ImageTool.Failure) in
+                try images.contents(of: Rasterizer.name(ofImage: index), from: .rasterizer)
+            }
+        }
+    }
+
+    /// - Throws: `ExitCode(2)` after printing the reason.
+    func video(of film: FilmFrames, as format: VideoEncoder.Format) throws -> [UInt8] {
+        try reporting { [progress] () throws(ImageTool.Failure) in
+            var film: FilmFrames = film
+            var frames = try Rasterizer()
+            var times: [Int] = []
+            while let (time, svg) = film.next() {
+                try frames.add(svg)
+                times.append(time)
+            }
+            let options: [String] = [
+                "--width", "\(film.pixels.width)", "--height", "\(film.pixels.height)",
+                "--background-color", film.background,
+            ]
+            let (start, end) = Self.filmStages
+            try frames.draw(options) { progress.report(percent: start + $0 * (end - start) / 100) }
+            return try VideoEncoder(format, for: film, times: times).encode(frames)
+        }
+    }
+
+    private func reporting<Result>(_ work: () throws(ImageTool.Failure) -> Result) throws -> Result
+    {
+        do { return try progress.showing(target, work) } catch {
+            throw reportError(say("cli.export.notMade", ["file": target, "reason": error.message]))
+        }
+    }
+}

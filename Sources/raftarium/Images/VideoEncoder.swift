@@ -1,0 +1,101 @@
+import Exports
+import Platform
+
+/// Has ffmpeg join a film's frames, which are PNG files, into a GIF or an MP4.
+struct VideoEncoder {
+    enum Format: String {
+        case gif, mp4
+
+        /// The format that a file's name asks for.
+        init?(named path: String) {
+            self.init(rawValue: URL(fileURLWithPath: path).pathExtension.lowercased())
+        }
+
+        /// Browsers slow down a GIF whose frames last less than two hundredths of a second.
+        var mostFramesPerSecond: Int { self == .gif ? 50 : .max }
+    }
+
+    private let format: Format
+    /// Ticks per second. A GIF counts hundredths, and an MP4 has a picture for every tick.
+    private let rate: Int
+    /// How many ticks each frame lasts.
+    private let durations: [Int]
+
+    /// Some sites reject a video with a lower or a varying frame rate.
+    private static let lowestVideoRate = 20
+    /// ffmpeg reads a list of images at 25 a second, and rounds their times to that. So the list
+    /// has one such period for each tick, and a filter then restores the speed.
+    private static let listRate = 25
+
+    /// - Parameter times: when each frame begins, in microseconds.
+    init(_ format: Format, for film: FilmFrames, times: [Int]) {
+        self.format = format
+        let fps: Int = film.framesPerSecond
+        let rate: Int = format == .gif ? 100 : (Self.lowestVideoRate + fps - 1) / fps * fps
+        let shortest: Int = max(1, rate / format.mostFramesPerSecond)
+        var starts: [Int] = [0]
+        for time in times.dropFirst() + [film.length] {
+            let nearest: Int = (time * rate + 500_000) / 1_000_000
+            starts.append(max(nearest, starts[starts.count - 1] + shortest))
+        }
+        self.rate = rate
+        durations = zip(starts, starts.dropFirst()).map { $1 - $0 }
+    }
+
+    func encode(_ frames: Rasterizer) throws(ImageTool.Failure) -> [UInt8] {
+        try frames.save(list, as: "frames.txt")
+        let input: [String] = [
+            "-nostdin", "-loglevel", "error", "-f", "concat", "-i", frames.path(of: "frames.txt"),
+        ]
+        let name = "film.\(format.rawValue)"
+        switch format {
+        case .gif:
+            // In a single pass, ffmpeg would hold every frame in memory until it has the palette.
+            let palette: String = frames.path(of: "palette.png")
+            try ImageTool.encoder.run(input + ["-vf", "palettegen", "-update", "1", palette])
+            try ImageTool.encoder.run(
+                input + ["-i", palette] + gifOptions + [frames.path(of: name)])
+        case .mp4: try ImageTool.encoder.run(input + mp4Options + [frames.path(of: name)])
+        }
+        return try frames.contents(of: name, from: .encoder)
+    }
+
+    /// The frames in the format of ffmpeg's concat demuxer.
+    private var list: String {
+        var lines: [String] = durations.enumerated().flatMap { index, ticks in
+            [
+                "file \(Rasterizer.name(ofImage: index))",
+                "duration " + String(ticks * 1_000 / Self.listRate) + "ms",
+            ]
+        }
+        // A frame's duration counts only if another frame follows.
+        if format == .mp4 { lines.append(lines[lines.count - 2]) }
+        return lines.joined(separator: "\n") + "\n"
+    }
+
+    private var speedFilter: String {
+        "settb=1/\(Self.listRate * rate),setpts=PTS*\(Self.listRate)/\(rate)"
+    }
+
+    /// With one palette and no dithering, a frame stores only the pixels that have changed.
+    private var gifOptions: [String] {
+        let longestDelay = Int(UInt16.max)
+        return [
+            "-filter_complex",
+            "[0]\(speedFilter)[film];[film][1]paletteuse=dither=none:diff_mode=rectangle",
+            "-enc_time_base", "1/\(rate)",
+            "-final_delay", "\(min(durations[durations.count - 1], longestDelay))",
+        ]
+    }
+
+    /// H.264 in yuv420p plays everywhere. The tags keep a player from guessing other colors.
+    private var mp4Options: [String] {
+        [
+            "-vf", "\(speedFilter),scale=out_color_matrix=bt709,format=yuv420p,fps=\(rate)",
+            "-frames:v", "\(durations.reduce(0, +))",
+            "-c:v", "libx264", "-preset", "veryfast", "-crf", "20",
+            "-colorspace", "bt709", "-color_primaries", "bt709", "-color_trc", "iec61966-2-1",
+            "-movflags", "+faststart",
+        ]
+    }
+}
