@@ -139,12 +139,52 @@ def test_an_edited_figure_is_kept(program: Program, folder: Path) -> None:
 def test_another_article_is_refused(program: Program, folder: Path) -> None:
     file = folder / "a.md"
     export(program, file, "Same")
-    for text, reason in [
-        ("", "figures of another article"),
-        ("My diary", "not written by an export"),
-    ]:
-        result = export(program, write(file, text), "x", "Other", title="Two")
-        assert result.code == 2 and reason in result.stderr and file.read_text() == text
+    result = export(program, write(file, ""), "x", "Other", title="Two")
+    assert result.code == 2 and "figures of another article" in result.stderr
+    assert file.read_text() == ""
+
+
+def test_the_authors_own_article_gets_figures_to_paste(program: Program, folder: Path) -> None:
+    text = "# 实验 2\n\n![My drawing](images/plan.png)\n"
+    file = write(folder / "a.md", text)
+    first = export(program, file, "Page 1", "x", "Page 2")
+    links = CAPTIONED_LINK.findall(first.stdout)
+    assert file.read_text() == text and "another walkthrough" not in first.stderr
+    assert len(links) == 2 and "x=1" in picture(folder / links[1][1])
+    assert export(program, file, "Page 1", "x", "Page 2").stdout == first.stdout
+    write(file, text + first.stdout)
+    assert export(program, file, "Page 1", "y", "Page 2").stdout == ""
+    assert "y=1" in picture(folder / links[1][1])
+
+
+@pytest.mark.parametrize("name", ["other.raft", "folder"])
+def test_a_script_or_a_folder_is_no_article(program: Program, folder: Path, name: str) -> None:
+    write(folder / "other.raft", "raftarium 1\ncluster nodes=3\n")
+    (folder / "folder").mkdir()
+    result = export(program, folder / name, "Page 1")
+    assert result.code == 2 and "not a Markdown article" in result.stderr
+    assert not list(folder.glob("*-figures"))
+
+
+@pytest.mark.parametrize(
+    ("layout", "named"),
+    [
+        ("One 1 Two 2 Three 3", []),
+        ("One 1 Two 3 Three 2", ["Two", "Three"]),
+        ("One 1 Two Prose 3 Prose 2", ["Two"]),
+        pytest.param("1 One 2 Two 3 Three", [], id="captions below"),
+        pytest.param("One 1 Two Reworded 3", [], id="deleted figure"),
+        pytest.param("One 1 Two_is_quoted 3 Prose 2", [], id="quoted"),
+    ],
+)
+def test_a_caption_above_another_figure_is_named(
+    program: Program, folder: Path, layout: str, named: list[str]
+) -> None:
+    file, story = folder / "a.md", ["One", "x", "Two", "y", "Three"]
+    export(program, file, *story)
+    blocks = [re.sub(r"^\d$", r"![](a-figures/page-0\g<0>.svg)", word) for word in layout.split()]
+    said = export(program, write(file, "\n\n".join(blocks)), *story).stderr
+    assert re.findall(r"this caption is above .*: (\w+)", said) == named
 
 
 def test_an_edited_article_from_0_9_is_refreshed(program: Program, folder: Path) -> None:

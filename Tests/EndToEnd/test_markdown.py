@@ -102,6 +102,21 @@ def test_an_article_and_a_page_end_with_the_session(program, folder):
         assert "crashed" in file.read_text().split("session ends.")[1].split("</table>")[0]
 
 
+@pytest.mark.parametrize(("keys", "pages"), [("s\ns\n", "1 page"), ("s\n:crash n1\n", "2 pages")])
+def test_looking_ahead_adds_no_page(program, folder, keys, pages):
+    file = folder / "r.raft"
+    program.output("--linear", "--record", file, input="s\n:say Mine\n" + keys)
+    assert pages in program.run("export", file, "--markdown", folder / "a.md").stderr
+
+
+def test_a_session_without_captions_tells_its_main_events(program, folder):
+    article, page = folder / "a.md", folder / "a.html"
+    text = script() + "run until leader\npartition n2\nrun 500ms\nheal\nrun 100ms\n"
+    program.output("export", "-", "--markdown", article, "--html", page, input=text)
+    for html_text in (rendered(article), page.read_text()):
+        assert re.search(r"<p>The network is partitioned.*<p>The network heals", html_text, re.S)
+
+
 def test_an_export_says_what_it_took_and_left_out(program, folder):
     file = folder / "r.raft"
     keys = ":title Mine\n:say Alpha\nrun 400ms\n:say Beta\n:goto 2\n:crash n3\n"

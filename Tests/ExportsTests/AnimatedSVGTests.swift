@@ -47,7 +47,9 @@ struct AnimatedSVGTests {
     @Test("a film that is too heavy drops frames, but none with a caption's picture")
     func dropping() {
         let film: AnimatedSVG = film(limit: 1)
-        let pages = frames.filter { !$0.screen.text.contains("Earlier") }
+        let pages = frames.filter {
+            $0.screen.text.contains("First") || $0.screen.text.contains("Second")
+        }
         #expect(film.droppedFrames > 0 && pages.count >= 2)
         for page in pages {
             #expect(FilmPlayer(film.svg).texts(at: page.time + 1_000) == texts(of: page.screen))

@@ -25,6 +25,16 @@ struct LadderTests {
         #expect(reply.style == .messageReplyNo)
     }
 
+    @Test("a caption comes after the rows of its step, and a question has its answer")
+    func captions() throws {
+        let ladder = try layout(
+            "cluster nodes=3; mark here; campaign n1; run until leader; say \"n1 **当选**\"; "
+                + "run 30ms; ask \"Who leads?\" answer n1")
+        #expect(ladder.captions.map(\.lines) == [["n1 当选"], ["Who leads? Answer: n1"]])
+        let above = ladder.slots.last { $0.position < ladder.captions[0].position }
+        #expect(above?.viewModel.sentence.contains("becomes leader") == true)
+    }
+
     @Test("a lost reply to a chunk is not a snapshot")
     func chunkReply() throws {
         let ladder = try layout(

@@ -40,6 +40,13 @@ enum OutputFile {
 
     /// - Throws: `ExitCode(2)` after printing why `path` must not be replaced.
     static func check(_ path: String, for format: Format) throws {
+        // A film takes a while, which a mistyped folder would waste.
+        if format == .image,
+            access(URL(fileURLWithPath: path).deletingLastPathComponent().path, F_OK) != 0
+        {
+            let reason = SystemError(code: errno)
+            throw reportError(say("cli.file.unwritable", ["file": path, "reason": reason]))
+        }
         guard let reason = protection(of: path, from: format) else { return }
         throw reportError(say(.member(reason.rawValue, of: "cli.file.protected"), ["file": path]))
     }

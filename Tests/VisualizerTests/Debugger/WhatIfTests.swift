@@ -106,8 +106,10 @@ struct WhatIfTests {
             let new = try state(of: model.history.branch.name, in: model.runner)
             if round % 2 == 0 {
                 #expect(model.history.branch.name != parent && new == states[parent])
-                let notes = try #require(model.comparisonNotes)
-                #expect(notes.allSatisfy { round > 0 && $0.contains("unchecked") })
+                let notes: [String]? = model.comparisonNotes
+                #expect(
+                    notes == []
+                        || notes == nil && model.input.notice?.text.contains("note") == false)
             }
             for (name, old) in states { #expect(try state(of: name, in: model.runner) == old) }
             states[model.history.branch.name] = new

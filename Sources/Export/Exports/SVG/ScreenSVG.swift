@@ -12,6 +12,7 @@ package struct ScreenSVG {
     /// A Chinese character is 1 em wide, so at this size it fills its two cells. That holds even in
     /// librsvg, which ignores `textLength`.
     private static let squareFontSize = 2 * cell.width
+    private static let squareBaseline = 21
     private static let baseline = 19
     private static let margin = 24
 
@@ -186,12 +187,13 @@ package struct ScreenSVG {
                 x += max(1, Int(buffer[x, y].width))
             } while joins(first, x, y, buffer, style)
             guard columns.contains(start) else { continue }
+            let baseline: Int = first.isSquare ? Self.squareBaseline : Self.baseline
             svg.words(
-                run, at: (start * Self.cell.width, line * Self.cell.height + Self.baseline),
+                run, at: (start * Self.cell.width, line * Self.cell.height + baseline),
                 [
                     "textLength": "\((x - start) * Self.cell.width)",
                     "lengthAdjust": first.isWide ? "spacing" : "spacingAndGlyphs",
-                    "font-size": first.isWide ? "\(Self.squareFontSize)" : nil,
+                    "font-size": first.isSquare ? "\(Self.squareFontSize)" : nil,
                     "fill": paint(style),
                     "font-weight": style.modifiers.contains(.bold) ? "bold" : nil,
                     "font-style": style.modifiers.contains(.italic) ? "italic" : nil,
@@ -205,7 +207,9 @@ package struct ScreenSVG {
     private func joins(_ first: Cell, _ x: Int, _ y: Int, _ buffer: ScreenBuffer, _ style: Style)
         -> Bool
     {
-        if first.isWide { return buffer[x, y].isWide && buffer[x, y].hasStyle(of: first) }
+        if first.isWide {
+            return first.isSquare && buffer[x, y].isSquare && buffer[x, y].hasStyle(of: first)
+        }
         guard first.isSingleColumn, x < buffer.size.width else { return false }
         let next = buffer[x, y]
         let letter = next.scalar == " " && next.width == 1 ? buffer[x + 1, y] : next
@@ -223,6 +227,9 @@ extension Cell {
 
     /// Whether it is square, like a Chinese character, and would look wrong if it were stretched.
     fileprivate var isWide: Bool { width == 2 && firstMark == "\0" }
+
+    /// Whether it is wide by exactly 1 em. An emoji is wider than that.
+    fileprivate var isSquare: Bool { isWide && !scalar.properties.isEmojiPresentation }
 
     /// Whether every monospace font gives it exactly one column.
     fileprivate var isSingleColumn: Bool {

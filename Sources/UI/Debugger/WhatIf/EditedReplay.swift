@@ -163,9 +163,9 @@ package struct EditedReplay: Sendable {
                 end = world.now + (original.branch.tip.time - original.world(after: after + 1).now)
             }
             switch cue {
-            case .narration(let item) where NarrationPlacer.places(item.narration):
+            case .narration(let item):
+                intent.pass(item, at: time, in: world)
                 placer.add(item, from: isInStep ? nil : originalTime, at: history.exactPlace)
-            case .narration(let item): intent.replay(item, at: time, in: &session)
             case .end:
                 extend(toMove: placer.neededMoves(in: history), observe)
                 placer.write(to: &session)

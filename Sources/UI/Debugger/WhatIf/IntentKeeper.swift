@@ -32,15 +32,13 @@ package struct IntentKeeper: Localizing, Sendable {
         }
     }
 
-    package mutating func replay(
-        _ item: Narrated, at time: VirtualTime, in session: inout SessionRunner
-    ) {
+    /// Notes a line of narration if the new branch doesn't get it.
+    mutating func pass(_ item: Narrated, at time: VirtualTime, in world: Simulation) {
         skipped = nil
         switch item.narration {
-        case .say, .mark, .ask, .wait, .look:
-            _ = session.run(SessionLine(repeating: item))
+        case .say, .mark, .ask, .wait, .look: break
         // The recorder writes `expect violation` itself.
-        case .expect(.violation) where session.history?.world.verdict.isStopped == true: break
+        case .expect(.violation) where world.verdict.isStopped: break
         case .expect, .goal: noteDropped(item.narration, at: time)
         case .title, .teaches, .unsay, .forbid, .check: break
         }

@@ -29,7 +29,7 @@ struct NarrationPlacer: Sendable {
     }
 
     /// Whether a line belongs to the story, unlike a check, which is about the original alone.
-    static func places(_ narration: Narration) -> Bool {
+    private static func places(_ narration: Narration) -> Bool {
         switch narration {
         case .say, .mark, .ask, .wait, .look: true
         case .expect, .goal, .title, .teaches, .unsay, .forbid, .check: false
@@ -40,6 +40,7 @@ struct NarrationPlacer: Sendable {
     ///   - time: the line's time in the original; nil if `place` is known to have its event.
     ///   - place: how far the replay has come.
     mutating func add(_ item: Narrated, from time: VirtualTime?, at place: ExactPlace) {
+        guard Self.places(item.narration) else { return }
         let point: StopList.Point? = time.map { StopList.Point(moves: item.place.moves, time: $0) }
         lines.append(Line(item: item, placeByTime: place, stop: point.flatMap(stop)))
     }

@@ -1,0 +1,158 @@
+import Debugger
+import Narrators
+import RaftSim
+import TerminalUI
+import TestSupport
+import Testing
+
+@testable import Visualizer
+
+/// A revised walkthrough is checked as a reader would see it: by parsing the recording again.
+@Suite("Revising a walkthrough")
+struct RevisionTests {
+    private var model: Model
+
+    init() {
+        model = modelAfter(
+            "run until leader\nrun 60ms\nsay Idle", nodes: 3, seed: 7, isRecorded: true)
+    }
+
+    private mutating func type(_ lines: String...) {
+        for line in lines { press(":\(line)\n", on: &model) }
+    }
+
+    /// Steps until the headline has some words, and adds them as a caption.
+    private mutating func caption(at words: String) {
+        for _ in 0..<30 where !model.headline(model.l10n).text.contains(words) {
+            press("s", on: &model)
+        }
+        type("say \(words)")
+    }
+
+    private mutating func edit(_ line: String, inserting action: String? = nil) throws {
+        let entry = try #require(model.pastEntries().first { model.text(of: $0).hasPrefix(line) })
+        model.select(entry)
+        model.change(action == nil ? entry : nil, to: action)
+        while model.isSearching { model.advanceSearch() }
+    }
+
+    private mutating func recording() throws -> Walkthrough {
+        model.runner.noteProgress(now: true)
+        return try Walkthrough(script: model.takeRecord().map { $0 + "\n" }.joined())
+    }
+
+    /// What a reader sees at the last caption.
+    private mutating func lastPage() throws -> (caption: Narrated, reader: Model) {
+        let walkthrough: Walkthrough = try recording()
+        let caption = try #require(walkthrough.presentedItems.last(where: \.narration.isCaption))
+        var reader = Model(walkthrough: walkthrough)
+        reader.travel(to: caption.exactPlace)
+        reader.synchronize()
+        return (caption, reader)
+    }
+
+    @Test(
+        "a caption follows the commit of its own write",
+        arguments: [
+            ("Idle", "propose leader put y 2", 3), ("Idle", "propose leader put x 1", 3),
+            ("propose", "propose leader put y 2", 3), ("Idle", "link n2 -> n1 latency=30ms", 2),
+            ("Idle", "set latency=40ms", 2), ("Idle", "set latency=1ms", 2),
+        ])
+    mutating func inserted(after line: String, action: String, index: Int) throws {
+        type("run 100ms", "propose leader put x 1")
+        caption(at: "commits")
+        try edit(line, inserting: action)
+        let reader: Model = try lastPage().reader
+        let headline: String = reader.headline(reader.l10n).text
+        #expect(headline.contains("commits") && headline.hasSuffix("\(index)"), "\(headline)")
+    }
+
+    @Test("after a removal, a caption follows its write, with its mark")
+    mutating func removed() throws {
+        type("propose leader put y 2", "run 100ms", "propose leader put x 1")
+        caption(at: "commits")
+        type("mark Committed")
+        try edit("propose leader put y")
+        let (caption, reader) = try lastPage()
+        #expect(reader.headline(reader.l10n).text == "n2 commits entry 2" && caption.isUnchecked)
+        #expect(reader.marksHere.map(\.place.moves) == [caption.place.moves])
+    }
+
+    @Test("a caption whose event is gone keeps its time, although a like event remains")
+    mutating func gone() throws {
+        type("propose leader put x 1", "run 100ms", "propose n2 put x 1")
+        caption(at: "commits")
+        let time: VirtualTime = model.world.now
+        try edit("propose n2")
+        let (caption, reader) = try lastPage()
+        #expect(reader.world.now == time && caption.isUnchecked)
+    }
+
+    @Test("a caption between two stops keeps its time")
+    mutating func betweenStops() throws {
+        type("run 100ms", "propose leader put x 1", "run 3ms", "say Sending")
+        let time: VirtualTime = model.world.now
+        try edit("Idle", inserting: "set latency=40ms")
+        #expect(try lastPage().reader.world.now == time)
+    }
+
+    @Test("the next action waits for the caption's event, and later ones keep their distance")
+    mutating func waiting() throws {
+        type("run 10ms", "propose leader put x 1")
+        caption(at: "commits")
+        type("crash n2", "run 20ms", "restart n2")
+        try edit("Idle", inserting: "set latency=30ms")
+        type("compare")
+        #expect((model.input.overlay as? ComparisonOverlay)?.sides.notes == [])
+        let reader: Model = try lastPage().reader
+        #expect(reader.headline(reader.l10n).text == "n2 commits entry 2")
+        let times: [VirtualTime] = reader.history.journal.suffix(2).map(\.time)
+        #expect(times == [reader.world.now, reader.world.now + .milliseconds(20)])
+    }
+
+    @Test("a caption follows an event that now comes after a later action")
+    mutating func overtaken() throws {
+        type("run 10ms", "crash n3", "propose leader put x 1")
+        caption(at: "commits")
+        type("run 20ms", "restart n3", "run 10ms")
+        try edit("Idle", inserting: "crash n1")
+        let reader: Model = try lastPage().reader
+        #expect(reader.headline(reader.l10n).text == "n2 commits entry 2")
+    }
+
+    @Test("a notice counts the unchecked captions, and only a reader gets a comparison")
+    mutating func notice() throws {
+        type("run 10ms", "propose leader put x 1")
+        caption(at: "commits")
+        try edit("Idle", inserting: "propose leader put y 2")
+        #expect(model.input.overlay == nil)
+        #expect(model.input.notice?.text.hasPrefix("1 caption is unchecked") == true)
+        let walkthrough: Walkthrough = try recording()
+        let presenter = Model(walkthrough: walkthrough, startsPresentation: true)
+        #expect(!screen(of: presenter).text.contains("what-if"))
+        model = Model(walkthrough: walkthrough)
+        try edit("propose leader put y")
+        #expect(model.input.overlay is ComparisonOverlay)
+    }
+
+    @Test("looking ahead adds no page to a presentation")
+    mutating func lookingAhead() throws {
+        press("sss", on: &model)
+        type("run 50ms")
+        #expect(PresentedScript(try recording()).stops.count == 1)
+    }
+
+    @Test(
+        "a pasted paragraph gets spaces only where its language has them",
+        arguments: [
+            ("直接发\n送快照。", "直接发送快照。"), ("快照，\n  n3 载入", "快照，n3 载入"),
+            ("发送\nsnapshot", "发送 snapshot"), ("sends a \nsnapshot", "sends a snapshot"),
+            ("스냅샷을\n보낸다", "스냅샷을 보낸다"),
+        ])
+    mutating func pasting(text: String, caption: String) {
+        press(":say ", on: &model)
+        model.handle(.paste(text))
+        press("\n", on: &model)
+        #expect(model.runner.narration.last?.narration == .say(caption))
+    }
+}
