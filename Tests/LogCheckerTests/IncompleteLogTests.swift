@@ -1,6 +1,7 @@
 import Testing
 
 @testable import LogChecker
+@testable import LogEvents
 
 /// Logs that lack lines, or that were assembled differently than the docs describe.
 @Suite("Incomplete logs")

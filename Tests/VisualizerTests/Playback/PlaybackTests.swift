@@ -95,6 +95,18 @@ struct PlaybackTests {
             ])
     }
 
+    @Test("a term is not called split if a majority has voted for one candidate")
+    func lostVote() throws {
+        let script = """
+            cluster nodes=3 seed=7
+            cut n1 -> n2; cut n2 -> n1; cut n1 -> n3; cut n3 -> n2
+            campaign n1; campaign n2
+            """
+        var viewer = try Viewer(script.replacing("; ", with: "\n"))
+        viewer.watch(for: 8)
+        #expect(viewer.sentences.contains("Nobody can win term 1"), "\(viewer.sentences)")
+    }
+
     @Test("a frame whose time runs out at the first candidate still shows them all", .slow)
     func simultaneousAtEndOfFrame() throws {
         var viewer = try Viewer("cluster nodes=3 seed=7\ntimers align")

@@ -71,7 +71,11 @@ extension Simulation {
             }
             let cast = tally.results.map { $0.votes }.reduce(0, +)
             let majority: Quorum = quorum(of: election.votes[0].candidate)
-            tally.isSplit = majority.isReached(by: voters) && cast >= majority.needed
+            let hasLostMajority: Bool = election.votes.contains { candidate, from in
+                majority.isReached(by: from.union(votersOf(candidate, in: election.term)))
+            }
+            tally.isSplit =
+                majority.isReached(by: voters) && cast >= majority.needed && !hasLostMajority
             record(.termLost(election.term, tally), at: .none, into: &trace)
         }
         for offset in openElections.indices.reversed() {

@@ -140,7 +140,7 @@ package struct PaneFrame: Hashable, Sendable {
         guard rect.height > 0, rect.width > 2 else { return }
         let mark = isFocused ? "\(buffer.glyphs.focus)" : " "
         let used = buffer.put(
-            "\(mark)\(title) ", at: Point(x: rect.x + 1, y: rect.y),
+            title.isEmpty ? "" : "\(mark)\(title) ", at: Point(x: rect.x + 1, y: rect.y),
             style: isFocused ? .titleFocus : .title, modifiers: isFocused ? .bold : [],
             maxWidth: rect.width - 2)
         renderNote(in: rect, room: rect.width - used - 4, on: &buffer)

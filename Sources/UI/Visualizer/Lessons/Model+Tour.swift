@@ -32,9 +32,10 @@ extension Model {
         beginTourPage(0)
     }
 
-    /// Opened as a lesson, the tour returns to the user's cluster afterward.
+    /// Opened as a lesson, the tour returns to the user's cluster afterward. From the first screen,
+    /// there is nothing to return to, so the user keeps the tour's cluster.
     mutating func openTour() {
-        guard let lesson = lessonState.catalog.lessons.first(where: \.isTour) else {
+        guard !isOpening, let lesson = lessonState.catalog.lessons.first(where: \.isTour) else {
             return startTour()
         }
         open(lesson)
@@ -155,7 +156,10 @@ extension Model {
             return TourText(instruction: l10n.say("tour.needsPlay", ["play": key(.playOrPause)]))
         case .asked, .waiting, .done, .strayed: break
         }
-        if tour.isAtEnd { return TourText(claim: recordingAdvice, instruction: instruction) }
+        if tour.isAtEnd {
+            return TourText(
+                title: l10n.say("tour.end"), claim: recordingAdvice, instruction: instruction)
+        }
         // While the user steps through a page, the headline tells each step.
         let hasBegun: Bool = tour.step.commands.isEmpty && tour.hasMovedOn(in: history)
         guard let title = tourTitle, !hasBegun else { return TourText(instruction: instruction) }
@@ -171,7 +175,8 @@ extension Model {
     /// The keys that the page asks for, and those that lead out of the tour.
     var tourHints: [Action]? {
         guard let tour = lessonState.shownTour else { return nil }
-        let own: [Action] = tour.step.actions + (tour.step.goal == nil ? [] : [.playOrPause])
+        let usesClock: Bool = tour.step.goal != nil || playback.isPlaying
+        let own: [Action] = tour.step.actions + (usesClock ? [.playOrPause] : [])
         return (own + [.back, .help] + (tour.isAtEnd ? [] : [.nextStop]) + [.quit]).uniqued()
     }
 }

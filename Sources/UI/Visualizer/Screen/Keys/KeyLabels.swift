@@ -24,8 +24,9 @@ struct KeyLabels: ModelLocalizing {
     func label(for action: Action) -> String {
         switch action {
         case .playOrPause where model.playback.isPlaying: return say("status.pause")
-        case .propose, .fault, .undo, .isolate: return targetedLabel(for: action)
-        case .deliver: return targetedLabel(for: action)
+        case .fault where model.isAmongMessages && model.messageInFocus == nil:
+            return say("status.dropAny")
+        case .propose, .fault, .undo, .isolate, .deliver: return targetedLabel(for: action)
         // In the ballot grid, the key that elsewhere drops a message crashes a node.
         case .menu where model.selectedCampaign != nil:
             return model.messageInFocus.map { say("status.dropOrDelay", ["message": $0]) }
