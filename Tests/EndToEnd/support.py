@@ -41,6 +41,8 @@ PACKAGES = {
     "node": "nodejs",
     "objdump": "binutils",
     "pgrep": "procps",
+    "ffprobe": "ffmpeg",
+    "rsvg-convert": "librsvg2-bin",
     "strip": "binutils",
     "unshare": "util-linux",
     "xz": "xz-utils",

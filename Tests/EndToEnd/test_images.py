@@ -19,7 +19,7 @@ say "发起选举"
 run until leader
 say "得到多数票"
 """
-SMALL = ("--size", "60x16", "--fps", "2")
+SMALL = ("--size", "60x20", "--fps", "2")
 
 
 @pytest.fixture(autouse=True)

@@ -24,8 +24,9 @@ struct FilmStoryTests {
     func view(next: String, stays: Bool) throws {
         let all = try frames(
             "cluster nodes=3; campaign n1; showing disk say A; mark next; run 9ms; "
-                + "showing \(next) say B")
-        #expect(all.count > 3)
+                + "showing \(next) say B"
+        ).drop { !$0.text.contains("▌ A") }
+        #expect(all.count > 4)
         #expect(all.dropLast(2).allSatisfy { $0.text.contains("▸Disk") } == stays)
     }
 
@@ -43,7 +44,7 @@ struct FilmStoryTests {
         let all = try frames(
             "cluster nodes=3 seed=7; say A; campaign n1; run 40ms; say B")
         let times: [Int] = all.filter { $0.text.contains(":campaign n1") }.map(\.time)
-        let stay: Int = try #require(times.last) - #require(times.first)
+        let stay: Int = (times.last ?? 0) - (times.first ?? 0)
         #expect((3_000_000...4_000_000).contains(stay))
     }
 

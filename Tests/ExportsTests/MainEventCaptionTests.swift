@@ -39,10 +39,10 @@ struct MainEventCaptionTests {
     func player() throws {
         func stops(_ json: String) throws -> Substring {
             let start = try #require(json.firstRange(of: "\"stops\":"))
-            return json[
-                start.upperBound..<(try #require(json.firstRange(of: "\"scenes\":"))).lowerBound]
+            let end = try #require(json.firstRange(of: "\"scenes\":"))
+            return json[start.upperBound..<end.lowerBound]
         }
-        let source = try script("campaign n1; run 50ms; mark here; crash n3; run 9ms")
+        let source = try script("campaign n1; run 50ms; mark here; crash n3; run 90ms")
         let (captioned, span) = source.captioned(source.whole)
         let page = PageData.make(captioned, span: span, name: "")
         #expect(page.article?.contains("<p>n3 crashes.</p>") == true)

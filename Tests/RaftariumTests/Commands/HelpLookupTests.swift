@@ -38,7 +38,7 @@ struct HelpLookupTests {
             ("how can I simulate packet loss", ":set loss=10%"),
             ("how to run with 7 nodes", "--nodes 7"),
             ("can I turn on pre-vote", ":set prevote=on"),
-            ("I want to save this as a gif", "--cast"),
+            ("I want to save this as a gif", "--film vote.gif"),
             ("how do I run the fuzzer", "raftarium help fuzz"),
             ("how do I undo the partition so everyone can talk again", "Restore all links"),
             ("how do I speed this up, waiting for the timeout takes forever", "Play faster"),

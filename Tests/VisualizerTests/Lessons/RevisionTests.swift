@@ -44,7 +44,7 @@ struct RevisionTests {
     /// What a reader sees at the last caption.
     private mutating func lastPage() throws -> (caption: Narrated, reader: Model) {
         let walkthrough: Walkthrough = try recording()
-        let caption = try #require(walkthrough.presentedItems.last(where: \.narration.isCaption))
+        let caption = try #require(walkthrough.presentedItems.last { $0.narration.isCaption })
         var reader = Model(walkthrough: walkthrough)
         reader.travel(to: caption.exactPlace)
         reader.synchronize()

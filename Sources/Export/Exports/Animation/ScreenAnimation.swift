@@ -141,6 +141,11 @@ package struct ScreenAnimation: Sequence, IteratorProtocol {
             planSentences()
         case nil:
             comeToRest()
+            // The last frame has no motion to show that a dimmed caption is past.
+            if let caption = screen.caption, caption.kind == .aside {
+                screen.caption = ExportCaption(
+                    .aside, camera.model.l10n.say("export.earlier", ["caption": caption.text]))
+            }
             isPlaying = false
             isDirty = true
             hold(ScreenAnimation.finalHold)
@@ -393,9 +398,7 @@ package struct ScreenAnimation: Sequence, IteratorProtocol {
     private mutating func leavePage() {
         camera.leavePage()
         guard let caption = screen.caption, caption.kind != .aside else { return }
-        // A still has no motion to show that the caption is past.
-        let earlier: String = camera.model.l10n.say("export.earlier", ["caption": caption.text])
-        screen.caption = ExportCaption(.aside, isStill ? earlier : caption.text)
+        screen.caption = ExportCaption(.aside, caption.text)
         queue.append(Scene(time: now, change: .caption(nil)))
         isDirty = true
     }

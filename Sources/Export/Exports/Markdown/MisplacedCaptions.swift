@@ -19,7 +19,7 @@ struct MisplacedCaptions {
     }
 
     private let links: [Link]
-    /// For each link, the story's captions since the previous link.
+    /// For each link, the story's captions since the previous link; then those after the last.
     private let captions: [[Caption]]
 
     init(of article: MarkdownArticle, among links: [Link]) {
@@ -32,8 +32,11 @@ struct MisplacedCaptions {
             }
         }
         known[""] = nil
-        captions = links.map { link in
-            let passages: [[String]] = Self.passages(before: link)
+        let rest: Substring? = links.last.map {
+            $0.precedingText.base[$0.precedingText.endIndex...]
+        }
+        captions = (links.map(\.precedingText) + [rest ?? ""]).map { text in
+            let passages: [[String]] = Self.passages(in: text)
             return passages.enumerated().compactMap { index, readings in
                 readings.lazy.compactMap { known[$0] }.first.map {
                     Caption(
@@ -56,7 +59,7 @@ struct MisplacedCaptions {
 
     /// Whether the text before one link has a caption of the figure of the same or another link.
     private func isCaptioned(_ link: Int, by text: Int) -> Bool {
-        guard let figure = links[link].figure, captions.indices.contains(text) else { return false }
+        guard let figure = links[link].figure else { return false }
         return captions[text].contains { $0.figures.contains(figure) }
     }
 
@@ -76,8 +79,7 @@ struct MisplacedCaptions {
     }
 
     /// The paragraphs before a link, each as its letters and as those of its lines, the last first.
-    private static func passages(before link: Link) -> [[String]] {
-        let text: Substring = link.precedingText
+    private static func passages(in text: Substring) -> [[String]] {
         let starts = ["![", "<img"].compactMap { text.ranges(of: $0).last?.lowerBound }
         let lines: [String] = text[..<(starts.max() ?? text.endIndex)]
             .split(omittingEmptySubsequences: false, whereSeparator: \.isNewline)

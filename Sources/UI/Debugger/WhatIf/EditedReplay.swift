@@ -152,7 +152,10 @@ package struct EditedReplay: Sendable {
                 if !cue.isEnd { time = time + delay }
             }
             guard run(until: min(time, end), steps: steps ?? .max, &budget, observe) else { break }
-            guard let before, time <= end else { return cues.removeAll() }
+            guard let before, time <= end else {
+                cues.removeAll()
+                return placer.write(to: &session)
+            }
             if let action {
                 if waitsForCaptions { time = time + waitForCaptions(observe) }
                 intent.replay(action, after: after, of: source, before, at: time, in: &session)
