@@ -69,7 +69,7 @@ struct AppearanceOptions: ParsableArguments, ValidatedCommand {
     }
 
     /// Shows the model until the user quits, and records their actions.
-    /// - Parameter arrivals: returns what a watched cluster has newly logged; nil once its log ends.
+    /// - Parameter arrivals: returns what a watched cluster has newly logged; nil at its log's end.
     func show(
         _ model: Model, recorder: Recorder?,
         arrivals: (() -> WatchedLogUpdate?)? = nil

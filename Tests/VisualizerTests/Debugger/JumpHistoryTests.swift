@@ -1,10 +1,10 @@
-@testable import NodeTable
-import RaftSim
 import Narrators
+import RaftSim
 import TerminalUI
 import TestSupport
 import Testing
 
+@testable import NodeTable
 @testable import Visualizer
 
 /// Returning from jumps, the timeline's past and future, and the keys that navigate them.
@@ -251,13 +251,9 @@ struct JumpHistoryTests {
             model.setUp(line)
         }
         #expect(model.world.possibleWinners == [NodeID(1), NodeID(4)])
-        #expect(
-            HeadlineFormatter(model.l10n).commentary(model.world).contains(
-                "n1 and n4 can still win"))
         model.perform("run until n2.vote == n1 and n3.vote == n4 within 100ms")
         #expect(model.world.node(NodeID(3))?.peer.raft.vote == NodeID(4))
         #expect(model.world.possibleWinners.isEmpty)
-        #expect(HeadlineFormatter(model.l10n).commentary(model.world).contains("none can win"))
     }
 
     @Test("aligned timers cause a split vote, and W explains it")

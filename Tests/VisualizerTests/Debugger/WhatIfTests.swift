@@ -63,7 +63,7 @@ struct WhatIfTests {
         var model = recorded(Self.lostElection)
         model.clearNotice()
         var wide: Model = model
-        wide.handle(.resize(Size(width: 100, height: 24)))
+        wide.handle(.resize(Size(width: 180, height: 24)))
         #expect(screen(of: wide).text.contains("= what if"))
         press("=⇞j-", on: &model)
         let text = screen(of: model).text

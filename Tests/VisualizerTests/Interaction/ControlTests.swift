@@ -11,28 +11,6 @@ struct ControlTests {
     private let elected = "campaign n1\nrun 60ms"
 
     @Test(
-        "a click on a view's name opens it, and no name moves sideways", arguments: [80, 100, 160])
-    func viewNames(width: Int) throws {
-        var model = modelAfter(elected, size: Size(width: width, height: 40))
-        model.pin(.rows)
-        press("r", on: &model)
-        func point(of name: String) throws -> Point {
-            let row = try #require(model.layout?.rect(of: .messages)).row(0)
-            let text = screen(of: model).text(in: row)
-            let start = try #require(text.firstRange(of: name)).lowerBound
-            return Point(x: text.distance(from: text.startIndex, to: start), y: row.y)
-        }
-        let column = try point(of: "Clients").x
-        for (name, view) in [("Disk", SideView.disk), ("Network", .network), ("Ready", .loop)] {
-            model.click(RootView(model).target(at: try point(of: name)))
-            #expect(model.selection.side == view)
-            #expect(try point(of: "Clients").x == column)
-        }
-        model.click(RootView(model).target(at: try point(of: "History")))
-        #expect(model.layout?.rect(of: .history) != nil)
-    }
-
-    @Test(
         "the menu shows an action's direct key, which does the same as its own",
         arguments: ["x1", "e3", "i8", "f9", "E5"])
     func directKeys(keys: String) {

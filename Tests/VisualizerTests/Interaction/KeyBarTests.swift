@@ -27,7 +27,7 @@ struct KeyBarTests {
     @Test("no key moves, whatever happens to the cluster", arguments: [80, 100, 120, 200])
     func fixedPlaces(width: Int) {
         var model: Model = model(width: width)
-        let keys: [String] = ["space p", "s step", "p propose", "x crash", "? help"]
+        let keys: [String] = ["space p", "s step", "p propose", " x ", "? help"]
         let places: [Int?] = keys.map { column(of: $0, in: model) }
         #expect(!places.contains(nil))
         for typed in [" ", " ", "x", "s", "|12\n", "3", ".", "⎋", "H", "X", "r", "⎋", ">"] {

@@ -127,11 +127,11 @@ struct KeyTargetTests {
         #expect(model.input.notice?.text.contains("name each node only once") == true)
     }
 
-    @Test("the hint and the prompt show that a node is isolated")
+    @Test("the hint names the node, and the prompt shows that it is isolated")
     func cutOff() {
         var model = KeyTargetTests.led("isolate n4")
         press("4", on: &model)
-        #expect(bottom(model).contains("p propose at n4 (isolated)"))
+        #expect(bottom(model).contains("p propose n4"))
         press("p", on: &model)
         #expect(bottom(model).hasPrefix(" propose at n4 (isolated) put x 1"))
     }

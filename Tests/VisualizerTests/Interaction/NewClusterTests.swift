@@ -1,10 +1,10 @@
-@testable import NodeTable
-import TestSupport
 import Narrators
 import RaftSim
 import TerminalUI
+import TestSupport
 import Testing
 
+@testable import NodeTable
 @testable import Visualizer
 
 @Suite("A new cluster on a terminal")
@@ -34,13 +34,13 @@ struct NewClusterTests {
     func opening(width: Int) {
         var model = model()
         model.handle(.resize(Size(width: width, height: 24)))
-        model.preferences.keyMap = KeyMap([.propose: [.key(.character("K"))]])
+        model.preferences.keyMap = KeyMap([.playOrPause: [.key(.character("K"))]])
         let text = screen(of: model).text
-        #expect(text.contains(/K +write/) && text.contains("partition, heal"))
+        #expect(text.contains(/K +play/) && text.contains("must agree"))
         if width < 80 { #expect(text.contains("Raftarium")) }
         #expect(text.ranges(of: "No leader").count == 1)
         press("s", on: &model)
-        #expect(!screen(of: model).text.contains("partition, heal"))
+        #expect(!screen(of: model).text.contains("must agree"))
     }
 
     @Test(

@@ -1,6 +1,6 @@
 import Foundation
 import Localization
-import LogChecker
+import LogEvents
 import RaftSim
 import TerminalUI
 import TestSupport

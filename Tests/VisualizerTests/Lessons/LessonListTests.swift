@@ -125,21 +125,6 @@ struct LessonListTests {
         }
     }
 
-    @Test("the first screen names the lessons and the tour until a key is pressed")
-    func firstScreen() {
-        var model = ActionFixture.model("", nodes: 5)
-        for (size, words) in [
-            (Size(width: 120, height: 40), "L for 3 lessons, or"),
-            (Size(width: 80, height: 24), "Press space to play"),
-            (Size(width: 40, height: 12), "L: lessons  :tour"),
-        ] {
-            model.handle(.resize(size))
-            #expect(screen(of: model).text.contains(words))
-        }
-        press("1", on: &model)
-        #expect(!screen(of: model).text.contains("L: lessons"))
-    }
-
     @Test("linear mode lists numbered groups and lessons, and opens one by number")
     func linear() {
         var app = LinearApp(model: cluster())

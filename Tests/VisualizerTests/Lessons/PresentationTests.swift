@@ -283,6 +283,7 @@ struct PresentationTests {
     @Test("a long wait between two captions passes in a few seconds, and ends at the caption")
     func longWait() throws {
         let script = """
+            raftarium 1
             cluster nodes=3 seed=3
             run until leader
             say "Before"

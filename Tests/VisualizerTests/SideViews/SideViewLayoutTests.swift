@@ -1,21 +1,17 @@
-@testable import SideViews
 import RaftSim
 import TerminalUI
 import Testing
 
+@testable import SideViews
 @testable import Visualizer
 
 @Suite("The layout of side views")
 struct SideViewLayoutTests {
-    @Test("the title lists the views in one order", arguments: SideView.allCases)
+    @Test("the views are listed in one order", arguments: SideView.allCases)
     func title(view: SideView) throws {
         let model = try StoreScene.model("", showing: view)
-        func name(_ view: SideView) -> String {
-            model.l10n.say(.member(view.rawValue, of: "view.short"))
-        }
-        let (names, current) = (SideView.allCases.map(name), name(view))
-        let row = (["History"] + names).joined(separator: " ")
-        expectOnScreen(row.replacing(" " + current, with: "▸" + current), in: model)
+        let names = SideView.allCases.map { model.l10n.say(.member($0.rawValue, of: "view.short")) }
+        expectOnScreen((["History"] + names).joined(separator: "  "), in: model)
     }
 
     @Test(

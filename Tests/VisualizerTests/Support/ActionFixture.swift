@@ -1,3 +1,4 @@
+import ContentLibrary
 import Narrators
 import RaftSim
 import TerminalUI
@@ -42,12 +43,16 @@ struct ActionFixture: Sendable {
         return model
     }
 
+    private static let tour: Tour? = ScenarioLibrary.named("tour")
+        .flatMap { try? Session(script: $0.text) }.flatMap { Tour($0) }
+
     static func model(_ session: String, nodes: Int) -> Model {
         var runner = SessionRunner(
             history: History(setup: ClusterSetup(nodeCount: nodes)))
         runner.beginRecord()
         var model = Model(runner: runner, otherwise: ClusterSetup())
         model.offer(lessons: LessonListTests.lessons)
+        model.offer(tour: tour)
         model.setUp(session)
         return model
     }
@@ -78,6 +83,10 @@ struct ActionFixture: Sendable {
             ActionFixture(
                 session: leader, holds: { $0.playback.isPlaying != $1.playback.isPlaying },
                 disabled: stopped)
+        case .tour:
+            ActionFixture(
+                session: leader, holds: { $0.lessonState.tour == nil && $1.lessonState.tour != nil }
+            )
         case .slower:
             ActionFixture(
                 session: leader, holds: { $0.playback.tempo.slowdown < $1.playback.tempo.slowdown })

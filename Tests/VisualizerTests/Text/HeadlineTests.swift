@@ -1,9 +1,9 @@
-@testable import NodeTable
-import TerminalUI
 import RaftSim
+import TerminalUI
 import Testing
 
 @testable import Narrators
+@testable import NodeTable
 @testable import Visualizer
 
 @Suite("Headlines")
@@ -63,7 +63,7 @@ struct HeadlineTests {
             ),
             (
                 led + "change n3 r1 r2 r4 r5\nrun until voters == 1 and outgoing == 0 within 1s",
-                "The configuration has changed", "n3 is now the only voter"
+                "The configuration has changed", "n3 is the only voter"
             ),
             // A violation takes priority over everything else.
             (

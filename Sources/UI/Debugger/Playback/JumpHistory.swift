@@ -28,6 +28,12 @@ package struct JumpHistory: Sendable {
         return actions[origin] != nil || origin.place.branch != branch
     }
 
+    /// Whether going back returns to another branch, as after a what-if.
+    package func leaves(_ branch: BranchID) -> Bool {
+        guard case .visit(let origin) = backStack.last else { return false }
+        return origin.place.branch != branch
+    }
+
     /// Notes the place that a jump or an action leaves.
     package mutating func leave(_ origin: ExactPlace, actingOn branch: BranchID? = nil) {
         if let branch { actions[origin] = branch == origin.place.branch }

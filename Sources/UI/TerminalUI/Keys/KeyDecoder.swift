@@ -67,8 +67,8 @@ package struct KeyDecoder: Sendable {
     }
 
     /// The bytes as text if there are at least five, with no control characters but line breaks,
-    /// and with a space or, as in Chinese, wide text before a line break. Otherwise nil: a person may
-    /// have typed them.
+    /// and with a space or, as in Chinese, wide text before a line break. Otherwise nil: a person
+    /// may have typed them.
     private static func burst(_ bytes: some Collection<UInt8>) -> String? {
         let hasWideLine: Bool = zip(bytes, bytes.dropFirst()).contains {
             $0 >= 0x80 && ($1 == 10 || $1 == 13)

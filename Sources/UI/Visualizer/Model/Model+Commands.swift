@@ -93,8 +93,8 @@ extension Model {
     }
 
     /// Runs one typed line; extra leading colons are skipped, as in vi.
-    /// - Returns: whether it has failed because it is wrong in itself, rather than just not possible
-    ///   now.
+    /// - Returns: whether it has failed because it is wrong in itself, rather than just not
+    ///   possible now.
     @discardableResult
     mutating func acceptCommand(_ typed: String) -> Bool {
         let text = String(typed.drop { $0 == ":" || $0 == " " })

@@ -105,6 +105,7 @@ struct PanesMode: Mode {
         if model.selection.focus != .nodes { actions += back }
         actions += model.isAmongMessages ? [.healAll] : [.healAll, .undo]
         if model.lessonState.hasLeftTour { actions.append(.nextStop) }
+        if model.playback.jumps.leaves(model.history.current) { actions.append(.visitedBack) }
         if model.selection.focus == .messages { actions.append(.nextView) }
         return (actions + back).uniqued().filter { $0.disabledReason(in: model) == nil }
     }

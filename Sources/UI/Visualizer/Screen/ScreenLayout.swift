@@ -15,8 +15,8 @@ package struct ScreenLayout: Sendable {
     package let arrangement: Arrangement
     /// The status line's own row; empty on a short screen, if `statusInTitle` has to do.
     package let status: Rect
-    /// The title row of History or a side view, if the status line goes there first. Its own row then has what is left
-    /// over, and is usually blank.
+    /// The title row of History or a side view, if the status line goes there first. Its own row
+    /// then has what is left over, and is usually blank.
     package private(set) var statusInTitle: Rect?
     /// The row of pane names, used when one pane is shown at a time.
     package let tabs: Rect

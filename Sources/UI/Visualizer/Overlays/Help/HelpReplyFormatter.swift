@@ -5,7 +5,7 @@ import Narrators
 /// Lays out the reply to a question: the best match in full, and the others by title.
 package struct HelpReplyFormatter: Localizing {
     package let l10n: Localizer
-    /// Whether the reader is at a shell, where a match is opened in another way than in the program.
+    /// Whether the reader is at a shell, where matches are opened with other commands.
     private let isInShell: Bool
 
     /// With more lessons than this under the answer, a usual reply would not fit 24 lines.

@@ -75,6 +75,7 @@ struct KeyBar {
             ending.append(hint)
         }
         for hint in Self.order.compactMap({ yielding[$0] }) {
+            guard !ending.contains(where: { $0.target == hint.target }) else { continue }
             guard end + hint.width <= limit else { break }
             append(hint, at: end)
         }
