@@ -34,8 +34,8 @@ struct FilmStoryTests {
     func sentences() throws {
         let all = try frames("cluster nodes=3 seed=7; say Before; run until leader; say After")
         let tops: [String] = all.map { $0.text.split(separator: "\n").prefix(2).joined() }
-        #expect(tops.contains { $0.contains("campaigns in term 1") && !$0.contains("Before") })
-        let expected: [String] = ["Before", "no leader", "campaigns", "votes for", "After"]
+        #expect(tops.contains { $0.contains("election for term 1") && !$0.contains("Before") })
+        let expected: [String] = ["Before", "no leader", "election for", "votes for", "After"]
         #expect(tops.filter { !expected.contains(where: $0.contains) } == [])
     }
 

@@ -173,7 +173,7 @@ struct HelpCommandTests {
         "a single word leads to lessons first, and to options and commands below",
         arguments: [
             ("heartbeat", "heartbeats", "Option: heartbeat"),
-            ("prevote", "prevote", "Option: prevote"),
+            ("prevote", "rejoin-with-prevote", "Option: prevote"),
             ("snapshot", "snapshot", "snapshot NODE"),
             ("partition", "a-partition", "partition SET"),
         ])
@@ -212,7 +212,7 @@ struct HelpCommandTests {
             ("contrast of the themes", "7:1"),
         ])
     func pages(question: String, text: String) {
-        let answer = HelpCommand.answer(to: question, from: HelpCommandTests.screenIndex)
+        let answer = HelpCommand.matches(for: question, in: HelpCommandTests.screenIndex)
         #expect(answer?.contains(text) == true)
     }
 
@@ -280,7 +280,8 @@ struct HelpCommandTests {
         let entries = HelpLibrary.builtIn.entries.filter { !$0.lines.isEmpty }
         #expect(entries.count > 10)
         for entry in entries {
-            let answer = HelpCommandTests.answer(entry.title).split(separator: "\n")
+            let matches = HelpCommand.matches(for: entry.title, in: HelpCommandTests.index) ?? ""
+            let answer = matches.split(separator: "\n")
             for line in entry.lines {
                 #expect(line.count <= 72, "\(line)")
                 #expect(answer.contains { $0.drop { $0 == " " } == line }, "\(line)")

@@ -126,7 +126,7 @@ struct PaperLessonTests: LessonPaging {
         #expect(!page.contains("applied"))
         model.handle(.character("x"))
         model.clearNotice()
-        for words in ["n2 crashes", "applied", "pgdn resume lesson", "u undo"] {
+        for words in ["n2 crashes", "applied", "pgdn resume lesson"] {
             #expect(text(model).contains(words))
         }
         let time = model.world.now

@@ -59,7 +59,7 @@ struct PlaybackTests {
         for event in viewer.model.history.pastEvents(from: 0) {
             guard case .fact(.election(.roleChanged(let change))) = event.kind, change.to == .leader
             else { continue }
-            #expect(told.contains("\(event.node) wins the election for term \(change.term)"), story)
+            #expect(told.contains("\(event.node) leads term \(change.term)"), story)
         }
     }
 
@@ -68,7 +68,7 @@ struct PlaybackTests {
         var viewer = try Viewer(Self.fresh)
         viewer.watch(for: 10) { $0.world.states.contains { $0.role == .candidate } }
         #expect((3.9...4.1).contains(viewer.watch(for: 10) { $0.world.leader != nil }))
-        #expect(viewer.model.headline == Headline(text: "n4 wins the election for term 1"))
+        #expect(viewer.model.headline == Headline(text: "n4 leads term 1"))
     }
 
     @Test("an action shows at once, and the state returns when its story is over")
@@ -195,10 +195,10 @@ struct PlaybackTests {
     @Test(
         "the label says which way the speed has changed, and the ends change nothing",
         arguments: [
-            ("auto", "<", "1/2 speed", "half the usual speed"),
-            ("auto", "<<<<<", "1/16 speed", "already the slowest"),
+            ("auto", "<", "1/2 of the usual speed", "half the usual speed"),
+            ("auto", "<<<<<", "1/16 of the usual speed", "already the slowest"),
             ("auto", ">>>>>>>>", "real time", "already the fastest"),
-            ("auto", ">>>>>>>><", "64x speed", "64 times the usual speed"),
+            ("auto", ">>>>>>>><", "64x the usual speed", "64 times the usual speed"),
             ("1/25", ">", "12.5 times slower", "1 s = 80 ms"),
             ("4x", "<", "2 times faster", "1 s = 2000 ms"),
             ("4x", "<>>", "4 times faster", "already the fastest"),

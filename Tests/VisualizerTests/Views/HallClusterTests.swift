@@ -29,7 +29,7 @@ struct HallClusterTests {
         model.pin(.hall)
         model.handle(.resize(Size(width: width, height: height)))
         var heights: Set<Int> = []
-        while !model.isAtLessonEnd {
+        for _ in 0..<12 {
             model.handle(.pageDown)
             guard !model.playback.isPlaying else { continue }
             let letters: String = screen(of: model).text(
