@@ -160,12 +160,12 @@ struct KeyConsistencyTests {
     @Test(
         "the screen says what keys act on, and how to get back",
         arguments: [
-            ("3", "History"), ("3", "esc deselect n3  x crash n3"), ("3", "? help"),
+            ("3", "History"), ("3", "esc deselect n3"), ("3", "? help"),
             ("r", "esc close"),
             (":stop when leader == n2\n3", "stops when leader == n2"),
             ("P", "log length 2, compaction limit 32"),
             ("P..", "log length 11, compaction limit 32"),
-            ("py=2\n", "put y 2"), ("pset y 2\n", "\"put\"?"),
+            ("py=2\n", "appends y=2"), ("pset y 2\n", "\"put\"?"),
             ("rrrrrrr", "▸Clients"), ("rrrrrrrr", "─ History"),
             (":cut n2 -> n3\n", "the cut is one-way"), (":cut n2 n3\n", "in both directions"),
             (":propose n1 put \"c3 00000001\" \"x 3 24 y\"\n", "c3/1=c3#24"),

@@ -106,7 +106,7 @@ struct LectureTests {
             lecture.expect("to set x to 1")
             for stage in [
                 "it has 1 of 5", "is in flight to 4 nodes", "of 5 acknowledgments and needs 3",
-                "commits entry \(rules == .paper ? 1 : 2)", "put x 1: OK",
+                "commits entry \(rules == .paper ? 1 : 2)", "x=1: OK",
             ] {
                 lecture.type("s")
                 lecture.expect(stage)

@@ -147,7 +147,7 @@ struct TourTests {
         case "n1 is cut off": return world.leader.map(world.isIsolated) == true
         case "x=2 cannot commit":
             return holders("x=2") == [0] && nodes[1...].allSatisfy { $0.commit >= 3 }
-        case "x=2 is lost": return holders("x=2").isEmpty && world.requests.count == 2
+        case "x=2 is gone": return holders("x=2").isEmpty && world.requests.count == 2
         case "A new leader": return leader != nil && nodes.count { !$0.isAlive } == 1
         case "The leader is down": return leader == nil && nodes.count { !$0.isAlive } == 1
         case "The crash is undone": return leader != nil && nodes.allSatisfy(\.isAlive)

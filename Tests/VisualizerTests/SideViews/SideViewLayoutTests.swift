@@ -11,7 +11,7 @@ struct SideViewLayoutTests {
     func title(view: SideView) throws {
         let model = try StoreScene.model("", showing: view)
         let names = SideView.allCases.map { model.l10n.say(.member($0.rawValue, of: "view.short")) }
-        expectOnScreen((["History"] + names).joined(separator: "  "), in: model)
+        expectOnScreen((["History"] + names).joined(separator: " "), in: model)
     }
 
     @Test(

@@ -176,12 +176,12 @@ struct MeaningTests {
         #expect(try row(after: "campaign n1\nrun 5ms\n")?.contains("granted") == true)
     }
 
-    @Test("a write of the commitIndex doesn't report the term and the vote again")
+    @Test("a later write doesn't report the term and the vote again")
     func hardState() throws {
         let script = "cluster nodes=3 seed=7 rules=tinykv\ncampaign n1\nrun 1s"
         let user = try Stepper(script + "\npropose n1 put x 1\nrun 200ms")
         let writes: [String] = eventSentences(of: user.model).filter { $0.hasPrefix("n2 persists") }
         #expect(writes.count { $0.contains("its vote") } == 1, "\(writes)")
-        #expect(writes.last == "n2 persists its commitIndex")
+        #expect(writes.last == "n2 persists entry 7")
     }
 }

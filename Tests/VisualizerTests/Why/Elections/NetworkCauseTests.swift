@@ -82,7 +82,7 @@ struct NetworkCauseTests {
     func ordered() {
         let model = modelAfter("campaign n1\nrun 1us", nodes: 3)
         let says = HeadlineFormatter(model.l10n).commentary(model.world)
-        #expect(says.hasPrefix("n1 is requesting votes"))
+        #expect(says == "n1 is a candidate in term 1")
         let facts = model.history.events.compactMap { event -> Fact? in
             if case .fact(let fact) = event.kind { return fact }
             return nil
