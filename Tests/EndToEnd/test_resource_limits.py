@@ -14,7 +14,7 @@ CANNOT_WRITE = "cannot be written"
 NOTHING_RECORDED = "nothing was recorded"
 RECORDING_SAVED = "recorded in"
 RECORDING_STOPPED = b"not recorded"
-FIRST_FRAME = [b"No leader", b"election timer", b"partition, heal"]
+FIRST_FRAME = [b"No leader", b"election timer", b"must agree"]
 
 
 def with_file_limit(program, kibibytes):

@@ -24,7 +24,7 @@ def _pre_votes(s: Sentence, truth: Truth) -> list[Record]:
 
 def _commits(s: Sentence, truth: Truth) -> list[Record]:
     commits = truth.past("commitAdvanced", node=s["node"])
-    return [commit for commit in commits if commit["to"][0] == s.indexes("entries")[-1]]
+    return [commit for commit in commits if commit["to"] == s.indexes("entries")[-1]]
 
 
 # For each announcement, the events that it can be about.

@@ -35,7 +35,7 @@ def has_just_happened(s: Sentence, truth: Truth, since_ms: int, until_ms: int) -
     if s.key in ("playback.splitVote", "playback.termLost") and s["term"] in truth.history.winners:
         return False
     if s.key == "headline.news.commits":
-        events = [event for event in events if event["to"][0] == s.indexes("entries")[-1]]
+        events = [event for event in events if event["to"] == s.indexes("entries")[-1]]
     if s.key == "playback.applied":
         events = [event for event in events if event["to"] >= s["index"]]
         # A node also applies an entry by loading a snapshot that covers it.
