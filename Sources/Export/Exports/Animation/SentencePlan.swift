@@ -1,6 +1,6 @@
 import Narrators
 
-/// The sentences of playback that an animation tells on its way from one page to the next.
+/// The sentences of playback that an animation shows between one page and the next.
 ///
 /// The way has the pace of a lesson, which may be too fast for all of them. Each sentence stays
 /// until it has been read, and then the latest event takes its place.

@@ -78,7 +78,7 @@ struct MisplacedCaptions {
         return !own.isEmpty && !own.contains { isCaptioned($0, by: $0) }
     }
 
-    /// The paragraphs before a link, each as its letters and as those of its lines, the last first.
+    /// For each paragraph before a link, its letters and then each line's, last line first.
     private static func passages(in text: Substring) -> [[String]] {
         let starts = ["![", "<img"].compactMap { text.ranges(of: $0).last?.lowerBound }
         let lines: [String] = text[..<(starts.max() ?? text.endIndex)]

@@ -25,7 +25,7 @@ package enum Deed: Hashable, Sendable {
         }
     }
 
-    /// Whether several nodes that do it at one instant are told in one sentence.
+    /// Whether several nodes that do it at one instant share one sentence.
     var canBeShared: Bool {
         switch self {
         case .preVote, .campaign, .crash, .restart: true

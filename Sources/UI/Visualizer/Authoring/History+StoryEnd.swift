@@ -3,7 +3,7 @@ import RaftSim
 
 extension History {
     /// Where a recording's story ends if its author has only looked ahead after the last caption;
-    /// nil if it goes on.
+    /// nil if it continues.
     /// - Parameter items: the narration on the path to the tip, in order.
     package func endBeforeLookingAhead(of items: [Narrated]) -> ExactPlace? {
         guard let caption = items.last(where: \.narration.isCaption) else { return nil }
