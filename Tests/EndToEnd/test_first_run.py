@@ -13,7 +13,7 @@ TOUR = [
     (["Space"], "page 3 of 14"),
     (["|", "1", "Enter"], "n1 is cut off"),
     (["p", "Enter", "Space"], "Only n1 has x=2"),
-    (["H", "Space"], "x=2 is lost"),
+    (["H", "Space"], "x=2 is gone"),
 ]
 
 
