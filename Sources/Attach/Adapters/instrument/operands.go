@@ -161,7 +161,8 @@ func (list *operands) add(f *function, e ast.Expr, role string) bool {
 }
 
 // addElement adds the element that an iteration takes from a slice or a map, so that a value can be
-// followed through the loop.
+// followed through the loop. Its value comes from the loop's variable: the field may have changed
+// since the loop began, or may be an iterator, which can't be indexed.
 func (list *operands) addElement(f *function, loop *ast.RangeStmt) {
 	key, hasKey := loop.Key.(*ast.Ident)
 	value, hasValue := loop.Value.(*ast.Ident)
@@ -176,7 +177,6 @@ func (list *operands) addElement(f *function, loop *ast.RangeStmt) {
 		isHidden = isHidden || isVariable && (name.Name == key.Name || name.Name == value.Name)
 		return true
 	})
-	// A bare name may be a function that yields the elements, and can't be indexed.
 	_, isField := loop.X.(*ast.SelectorExpr)
 	if isHidden || !isField || !list.add(f, loop.X, "read") {
 		return
@@ -187,7 +187,7 @@ func (list *operands) addElement(f *function, loop *ast.RangeStmt) {
 		index = "zzKey_"
 	}
 	element := &(*list)[len(*list)-1]
-	element.values = fmt.Sprintf("%s[%s]%s, %[2]s", element.Name, index, element.values[len(element.Name):])
+	element.values = value.Name + element.values[len(element.Name):] + ", " + index
 	element.Name += "[" + key.Name + "]"
 	element.Path += "[%v]"
 }

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"encoding/json"
 	"fmt"
+	"go/build"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -33,8 +34,28 @@ type tracedAnswer struct {
 // The instrumenter and package trace work only together, so this test runs instrumented code.
 func TestInstrumentedCodeReportsItsLines(t *testing.T) {
 	program := buildTraced(t)
-	var text string
-	for _, method := range []string{"start", "Writes", "OutOfRange", "Conditions", "Loops", "Ranges", "Goroutines", "Declarations", "Statements"} {
+	expectFile(t, "traces/run", listLines(t, program,
+		"start", "Writes", "OutOfRange", "Conditions", "Loops", "Ranges", "Elements", "Goroutines", "Declarations", "Statements"))
+
+	if callMethod(t, program, "Writes", "").Trace != nil {
+		t.Error("a request got a trace without asking for one")
+	}
+	long := callMethod(t, program, "LongLoop", `,"trace":true`).Trace
+	if count := len(long.Lines); !long.Cut || count > 4000 || long.Lines[count-1].Text != "rf.term = 7" {
+		t.Errorf("a long trace should be cut and keep its writes, but line %d is %v", count, long.Lines[count-1])
+	}
+}
+
+func TestALoopOverAnIteratorIsTraced(t *testing.T) {
+	if !strings.Contains(strings.Join(build.Default.ReleaseTags, " "), "go1.23") {
+		t.Skip("iterators need Go 1.23")
+	}
+	expectFile(t, "traces/iterators", listLines(t, buildTraced(t), "Iterators"))
+}
+
+// listLines calls each method on a new node, and lists the lines that ran.
+func listLines(t *testing.T, program string, methods ...string) (text string) {
+	for _, method := range methods {
 		answer := callMethod(t, program, method, `,"trace":true`)
 		text += "== " + method + "\n"
 		for _, line := range answer.Trace.Lines {
@@ -44,15 +65,7 @@ func TestInstrumentedCodeReportsItsLines(t *testing.T) {
 			text += fmt.Sprintln("panic:", problem.Message, problem.Where)
 		}
 	}
-	expectFile(t, "traces/run", text)
-
-	if callMethod(t, program, "Writes", "").Trace != nil {
-		t.Error("a request got a trace without asking for one")
-	}
-	long := callMethod(t, program, "LongLoop", `,"trace":true`).Trace
-	if count := len(long.Lines); !long.Cut || count > 4000 || long.Lines[count-1].Text != "rf.term = 7" {
-		t.Errorf("a long trace should be cut and keep its writes, but line %d is %v", count, long.Lines[count-1])
-	}
+	return text
 }
 
 func (l tracedLine) String() string {
