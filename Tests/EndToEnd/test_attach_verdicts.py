@@ -177,7 +177,7 @@ def test_healthy_heartbeats_explain_nothing(attach, lab):
     arguments = ["--fuzz", "--runs", 5, "--stage", "replication"]
     report = text(attach(*arguments, lab=lab, bug="leader-refuses", code=1))
     assert "Start accepted none" in report and "similar request" not in report
-    assert report.endswith("and no message was lost meanwhile. It needs no fault.")
+    assert report.endswith("were up and connected. It needs no fault.")
 
 
 @pytest.mark.long
@@ -378,3 +378,11 @@ def test_a_report_names_the_messages_that_run_lost(attach, folder):
     )
     report = text(attach("--fuzz", "--runs", 20, "--jobs", 1, lab=lab, code=1))
     assert re.search(r"in flight are lost|message to n\d is lost", report), report
+
+
+def test_a_report_names_the_requests_that_were_lost_while_they_went_in_circles(attach, folder):
+    # The leader repeats a rejected request at once, without backing up.
+    lab = edited_lab(folder, ("replication.go", "rf.nextIndex[peer] = reply.RetryFrom;", ""))
+    report = attach("--fuzz", "--runs", 20, "--jobs", 1, lab=lab, code=1).stdout
+    assert "repeated the same calls" in report and "no message" not in report
+    assert re.search(r"^ +(stabilize|recover).*# .* (are|is) lost", report, re.M), report

@@ -10,7 +10,7 @@ struct AnnotatedSchedule: Localizing {
     private var essential: Set<String> = []
     private var commands: [(text: String, effects: [String])]
     private var states: [NodeID: ReportedState] = [:]
-    /// The messages that were in flight when the latest command began, and that it has lost.
+    /// The messages that the latest command has lost, although it doesn't look as if it would.
     private var losses: [MessageInFlight] = []
 
     /// More effects than this are summarized by the first one and the last ones.
@@ -23,6 +23,7 @@ struct AnnotatedSchedule: Localizing {
         (self.l10n, self.greeting) = (l10n, greeting)
         commands = [(setup.description, [])]
         var (lastSent, lastExposed) = (0, 0)
+        var connected: NodeSet = []
         for event in events {
             switch event.kind {
             case .command(let command):
@@ -31,17 +32,31 @@ struct AnnotatedSchedule: Localizing {
                 // A command that only lets time pass doesn't look as if it lost anything.
                 let keyword: Substring = command.description.prefix { $0 != " " }
                 lastExposed = CommandKind(attachedKeyword: keyword) == .time ? lastSent : 0
+                connected = Self.connectedNodes(during: command, among: setup.nodeCount)
             case .step(let step, _):
                 let rare = rareEffects(of: step)
                 essential.formUnion(rare)
                 commands[commands.count - 1].effects += rare + effects(of: step)
                 states[step.node] = step.answer.state ?? states[step.node]
                 lastSent = step.sent.last?.number ?? lastSent
-            case .lost(let flight): if flight.number <= lastExposed { losses.append(flight) }
+            case .lost(let flight):
+                let isConnected = connected.contains(flight.from) && connected.contains(flight.to)
+                if flight.number <= lastExposed || isConnected { losses.append(flight) }
             case .finding: break
             }
         }
         noteLosses()
+    }
+
+    /// The nodes between which a check of progress lets all messages pass. A request that goes in
+    /// circles is postponed even then, and may time out.
+    private static func connectedNodes(during command: ClusterCommand, among count: Int) -> NodeSet
+    {
+        switch command {
+        case .stabilize(let group, _) where !group.isEmpty: group
+        case .stabilize, .recover, .idle: NodeSet(first: count)
+        default: []
+        }
     }
 
     /// Makes the losses the first effect of the latest command.
