@@ -34,7 +34,7 @@ struct PredictionTests {
     /// Messages that report a recorded answer or decision: a pre-vote says "would vote".
     private static let reports = [
         "fact.preVoteGranted", "fact.preVoteGrantedAlike", "fact.preVoteRefused", "why.wouldVote",
-        "ballot.would", "ballot.wouldVoteFor",
+        "ballot.would", "ballot.wouldVoteFor", "wire.wouldVoteFor",
         "headline.wouldDeny", "fact.role.voteLost", "why.cannotWinAnyMore",
         "headline.news.cannotWin", "members.refused.noVoterLeft",
     ]

@@ -75,8 +75,9 @@ package struct MessageKey: Hashable, Sendable, ExpressibleByStringLiteral, Custo
         ],
         "headline.more": [
             "compacts", "needsSnapshot", "readWaits", "snapshotFailed", "asksFirst", "campaigns",
+            "clientsBegin",
         ],
-        "headline.news": ["compacts", "needsSnapshot", "snapshotFailed"],
+        "headline.news": ["compacts", "needsSnapshot", "snapshotFailed", "clientsBegin"],
         "help.signs": [
             "boundaries", "changes", "chunks", "conflict", "copies", "heartbeat", "log", "messages",
             "nodes", "onDisk", "progress", "roles", "snapshots", "truncated",
@@ -152,11 +153,10 @@ package struct MessageKey: Hashable, Sendable, ExpressibleByStringLiteral, Custo
         "rows": [
             "answer", "chunk", "chunks", "command", "commit", "compacts", "deleted",
             "deletedSeveral", "entries", "entry", "entryNumber", "fastForward", "frozen", "has",
-            "hasVotes", "heartbeat",
-            "heartbeatIn", "held", "lacks", "loads", "logEnds", "makesSnapshot", "manyLead",
-            "mayRead", "more", "myVote", "noVote", "notOnDisk", "notWritten", "preVote", "read",
-            "ready", "snapshot", "stillLeader", "timeoutNow", "transferLeader", "truncated", "upTo",
-            "vote",
+            "hasVotes", "heartbeat", "heartbeatIn", "held", "lacks", "loads", "logEnds",
+            "makesSnapshot", "manyLead", "mayRead", "more", "myVote", "noVote", "notOnDisk",
+            "notWritten", "preVote", "read", "ready", "snapshot", "stillLeader", "timeoutNow",
+            "transferLeader", "truncated", "upTo", "vote", "largerFont",
         ],
         "rows.sign": [
             "asks", "boxes", "candidate", "changed", "commit", "conflict", "down", "empty",
@@ -190,7 +190,7 @@ package struct MessageKey: Hashable, Sendable, ExpressibleByStringLiteral, Custo
         "time": ["termLedBy", "terms"],
         "tour": [
             "stuck", "letTimePass", "pressEnter", "tourStepOfTour", "waits", "strayed", "watch",
-            "needsTime",
+            "needsTime", "wires",
         ],
         "transfer": ["short"],
         "whatIf": ["noMessage"],

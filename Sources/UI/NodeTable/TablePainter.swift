@@ -21,6 +21,7 @@ struct TablePainter: Localizing {
     private var races: [TimerRace] {
         table.sides.map { TimerRace(scene: scene, side: $0.side, columns: $0.race) }
     }
+    private var runners: NodeSet { NodeSet(races.flatMap(\.runners)) }
     var l10n: Localizer { table.scene.l10n }
 
     init(_ table: NodeTableView) {
@@ -33,8 +34,8 @@ struct TablePainter: Localizing {
         var wiring = Wiring(scene, table.sides, table.layout, logEnds: logEnds)
         let words: [NodeID: [Note]] = wiring.drawWires(on: &canvas)
         for (position, race) in races.enumerated() {
-            let runners: NodeSet = race.runners
-            for (id, band) in table.layout.nodes where runners.contains(id) {
+            let own: NodeSet = race.runners
+            for (id, band) in table.layout.nodes where own.contains(id) {
                 race.draw(scene[id], in: band, hasHeading: position == 0, on: &canvas)
             }
         }
@@ -55,7 +56,7 @@ struct TablePainter: Localizing {
     }
 
     private mutating func drawNodes(on canvas: inout Canvas) {
-        var cards = NodeCards(scene, table.cards, racing: NodeSet(races.flatMap(\.runners)))
+        var cards = NodeCards(scene, table.cards, racing: runners)
         var logs: LogRow? = table.axis.map { LogRow(scene, $0) }
         for (id, band) in table.layout.nodes {
             let node: SceneNode = scene[id]
@@ -84,7 +85,9 @@ struct TablePainter: Localizing {
     private mutating func drawNotes(
         of node: SceneNode, in band: Band, first: [Note], _ hubs: [HubView], on canvas: inout Canvas
     ) {
-        let chooser = NodeNotes(scene: scene, node: node, cards: table.cards, band: band)
+        let chooser = NodeNotes(
+            scene: scene, node: node, cards: table.cards, band: band,
+            isRacing: runners.contains(node.id))
         let unframed: [[String]] =
             table.axis == nil
             ? node.incomingSnapshot.map { [SnapshotFormatter($0, l10n).labels] } ?? [] : []

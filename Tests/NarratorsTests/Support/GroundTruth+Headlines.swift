@@ -270,7 +270,6 @@ extension GroundTruth {
         case .healed: return !all.contains { from in all.contains { isCut(from, $0) } }
         case .bugPlanted: return !node(id).bugs.members.isEmpty
         case .timersAligned: return firstTimers == nodes { world.timer(of: $0)?.kind == .election }
-        case .clientsBegin: return world.workload != nil
         case .hasSnapshot: return isUp(id)
         // A stage always has a claim of its own.
         case .stage: return false

@@ -13,16 +13,35 @@ struct ControlTests {
     @Test(
         "the menu shows an action's direct key, which does the same as its own",
         arguments: ["x1", "e3", "i8", "f9", "E5"])
-    func directKeys(keys: String) {
+    func directKeys(keys: String) throws {
         var direct = modelAfter(elected)
         press("2a", on: &direct)
-        #expect(screen(of: direct).text.contains("\(keys.prefix(1))/\(keys.suffix(1))  "))
+        #expect(screen(of: direct).text.contains(try Regex("[│►] ?\(keys.prefix(1))  [a-z]")))
         var own = direct
         let moves = own.history.moves
         press(String(keys.prefix(1)), on: &direct)
         press(String(keys.suffix(1)), on: &own)
         #expect(own.history.moves > moves)
         #expect(screen(of: direct).text == screen(of: own).text)
+    }
+
+    @Test("no row of the menu is cut off at 80 columns")
+    func wholeRows() {
+        var model = modelAfter(elected, size: Size(width: 80, height: 24))
+        press("a", on: &model)
+        let text: String = screen(of: model).text
+        #expect(text.contains("(n1 is up)") && !text.contains(/\S…│/), "\(text)")
+    }
+
+    @Test("lost messages have a heading, also if none is in flight and the pane is full")
+    func lostMessages() {
+        let script = "campaign n1\nrun 60ms\nisolate n1\nrun 110ms"
+        var model = modelAfter(script, size: Size(width: 80, height: 24))
+        press("r", on: &model)
+        #expect(model.world.network.flights.isEmpty)
+        #expect(
+            screen(of: model).text.contains("these were recently lost"), "\(screen(of: model).text)"
+        )
     }
 
     @Test("the selected node has a pointer, and its whole band takes a click")

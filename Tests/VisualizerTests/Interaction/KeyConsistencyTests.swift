@@ -1,10 +1,10 @@
-@testable import NodeTable
 import Narrators
 import RaftSim
 import TerminalUI
 import TestSupport
 import Testing
 
+@testable import NodeTable
 @testable import Visualizer
 
 @Suite("Keys behave the same everywhere")
@@ -94,12 +94,16 @@ struct KeyConsistencyTests {
         #expect(["v", "6", "7", "m", "x"].allSatisfy { meanings[$0] != nil })
     }
 
+    private func row(of item: MenuItem) -> String {
+        "\(item.directKey ?? item.key)  \(item.title.prefix(20))"
+    }
+
     @Test("the menu shows all its items at 80x24", arguments: 1...5)
     func menuFits(node: Int) {
         var model = led()
         press("\(node)a", on: &model)
         let text = screen(of: model).text
-        #expect(model.menu.filter { !text.contains("\($0.key)  \($0.title.prefix(20))") } == [])
+        #expect(model.menu.filter { !text.contains(row(of: $0)) } == [])
     }
 
     @Test("a menu that does not fit counts what is hidden above and below")
@@ -108,7 +112,7 @@ struct KeyConsistencyTests {
         press("a", on: &model)
         func hidden() -> Int {
             let text = screen(of: model).text
-            return model.menu.count { !text.contains("\($0.key)  \($0.title.prefix(20))") }
+            return model.menu.count { !text.contains(row(of: $0)) }
         }
         #expect(screen(of: model).text.contains("↓ \(hidden()) more"))
         model.handle(.up)

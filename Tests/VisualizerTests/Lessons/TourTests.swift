@@ -208,6 +208,28 @@ struct TourTests {
         var model: Model = try model()
         while model.tourTitle != "Every event has a reason" { model.handle(.pageDown) }
         #expect(model.selection.focus == .why)
+        model.handle(.resize(Size(width: 120, height: 36)))
+        #expect(!screen(of: model).text.contains(/etcd|\bm\d+/))
+    }
+
+    @Test("while a page's commands run, a note explains the words that appear")
+    func note() throws {
+        var model: Model = try model()
+        press("⇟p\n.", on: &model)
+        let top: String = screen(of: model).text(in: try #require(model.layout).captions)
+        #expect(top.contains("n1 has sent x=1") && top.contains("AppendEntries carries the entry"))
+        #expect(top.contains("it is alive.") && top.contains("Press [.]"), "\(top)")
+    }
+
+    @Test("a node's page doesn't block the keys that go on", arguments: ["⇟", " "])
+    func inspector(key: String) throws {
+        var model: Model = try model()
+        press("\n", on: &model)
+        #expect(screen(of: model).text.contains("Role: follower"))
+        #expect(screen(of: model).text.ranges(of: "160 ms").count == 1)
+        press(key, on: &model)
+        play(&model)
+        #expect(model.lessonState.tour?.stepIndex == 1)
     }
 
     @Test("the instruction looks different from the explanation")

@@ -95,7 +95,7 @@ struct BallotGridTests {
     func folding() {
         let campaigns = (1...5).map { "campaign n\($0);" }.joined()
         var model = model("cluster nodes=63;" + campaigns + "run 3ms", width: 80, height: 24)
-        #expect(screen(of: model).text.contains("not shown: n4 n5 ran in term 1"))
+        #expect(screen(of: model).text.contains("n4 n5 also campaigned in term 1"))
         press("l", on: &model)
         #expect(screen(of: model).text.contains(/n5 +candidate.*1 of 63/))
     }

@@ -68,6 +68,23 @@ struct MeaningTests {
         #expect(victory < 18, "\(stops)")
     }
 
+    @Test("the votes of many candidates aren't listed")
+    func manyRivals() throws {
+        let campaigns: String = (1...6).map { "campaign n\($0)\n" }.joined()
+        let model: Model = try Stepper("cluster nodes=7 seed=7\n" + campaigns + "run 1ms").model
+        #expect(screen(of: model).text.contains("none of them has a majority yet"))
+    }
+
+    @Test("under a headline that tells the state, w says which event it explains")
+    func whyOfState() throws {
+        var user = try Stepper("cluster nodes=3 seed=7\ncampaign n1\nrun 1s")
+        press("w", on: &user.model)
+        #expect(screen(of: user.model).text.contains(/Why.*latest event, 0\.0\d+s/))
+        user = try Stepper("cluster nodes=3 seed=7")
+        press("sw", on: &user.model)
+        #expect(!screen(of: user.model).text.contains("latest event"))
+    }
+
     @Test("a term is called split only if the votes would have been enough for one candidate")
     func lostButNotSplit() throws {
         let refused: [Headline] = try headlines(

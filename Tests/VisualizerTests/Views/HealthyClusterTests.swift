@@ -1,5 +1,5 @@
-import RaftSim
 import Narrators
+import RaftSim
 import TerminalUI
 import TestSupport
 import Testing
@@ -78,7 +78,7 @@ struct HealthyClusterTests {
         let file = try #require(model.world.node(leader)?.peer.disk.files.first)
         #expect(file.bytes.count > 2 * model.world.options.chunk)
         model.handle(.resize(Size(width: 200, height: 40)))
-        #expect(screen(of: model).text.contains("j=(1KiB)"))
+        #expect(screen(of: model).text.contains("data: 10 keys"))
     }
 
     @Test("c does not advance when only heartbeats follow")

@@ -20,7 +20,7 @@ package struct DataFormatter: Localizing {
     /// From the longest form to the shortest: `x=2 y=1 z=3`, `3 keys: x=2…`, `x=2…`, `3 keys`.
     package func forms(_ map: KeyValueMap) -> [String] {
         guard !map.isEmpty else { return [say("data.empty")] }
-        let choices: [(text: String, isAll: Bool)] = selections(from: map)
+        let choices: [Selection] = selections(from: map)
         let size: String = say("grid.keys", count: map.count)
         let counted: [String] = choices.map {
             $0.isAll ? $0.text : say("data.some", ["size": size, "pairs": $0.text])
@@ -62,15 +62,24 @@ package struct DataFormatter: Localizing {
     package func labeledForms(_ map: KeyValueMap) -> [String] {
         guard !map.isEmpty else { return [say("data.labeled", ["data": say("data.empty")])] }
         let size: String = say("grid.keys", count: map.count)
-        let texts: [String] = selections(from: map).flatMap { text, isAll -> [String] in
-            let some: String = say("data.first", ["pair": text])
-            return isAll ? [text] : ["\(some) (\(size))", some]
+        let texts: [String] = selections(from: map).flatMap { selection -> [String] in
+            guard !selection.isAll else { return [selection.text] }
+            let some: String = say("data.first", ["pair": selection.text])
+            // Alone, a pair such as `j=(1KiB)…` says less than the number of keys does.
+            return ["\(some) (\(size))"] + (selection.hasFiller ? [] : [some])
         }
         return (texts + [size]).map { say("data.labeled", ["data": $0]) } + [size]
     }
 
+    private struct Selection {
+        let text: String
+        let isAll: Bool
+        /// Whether one of its values is shown by its size.
+        let hasFiller: Bool
+    }
+
     /// Ever fewer of the most telling pairs, each selection in the order of its keys.
-    private func selections(from map: KeyValueMap) -> [(text: String, isAll: Bool)] {
+    private func selections(from map: KeyValueMap) -> [Selection] {
         let isFew: Bool = map.count <= Self.maxPairs
         let limit: Int = isFew ? Self.maxPairs : Self.maxPairsOfMany
         let named: [[UInt8]] = (keys.filter { map[$0] != nil } + map.firstKeys(limit)).uniqued()
@@ -80,7 +89,12 @@ package struct DataFormatter: Localizing {
         let counts: [Int] = (isFew ? [map.count] : []) + stride(from: most, to: 0, by: -1)
         return counts.map { count in
             let sorted = pairs.prefix(count).sorted { $0.key.lexicographicallyPrecedes($1.key) }
-            return (sorted.map { $0.text }.joined(separator: " "), count == map.count)
+            let hasFiller: Bool = sorted.contains {
+                if case .filler = ProposedValue(map[$0.key] ?? []) { true } else { false }
+            }
+            return Selection(
+                text: sorted.map { $0.text }.joined(separator: " "), isAll: count == map.count,
+                hasFiller: hasFiller)
         }
     }
 

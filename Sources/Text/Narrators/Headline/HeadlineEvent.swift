@@ -30,7 +30,6 @@ package struct HeadlineEvent: Sendable {
         case .order(.timersAligned):
             let running = world.nodes.count { world.timer(of: $0.id)?.kind == .election }
             return world.steps == event.step && running == world.nextTimeout?.nodes.count ?? 0
-        case .order(.workloadChanged): return world.workload != nil
         case .order(.broke(let bug)): return world.nodes.contains { $0.bugs.contains(bug) }
         default: break
         }

@@ -343,6 +343,9 @@ package struct HeadlineFormatter: Localizing {
             more: votes(of: campaign))
     }
 
+    /// A longer list of votes can't be read aloud, and the picture has each tally.
+    private static let mostRivalsWithTally = 3
+
     private func headline(among rivals: [CampaignProgress]) -> Headline {
         let (nodes, term) = (l10n.names(rivals.map(\.node)), rivals[0].term)
         guard !rivals[0].isPreVote else {
@@ -351,7 +354,13 @@ package struct HeadlineFormatter: Localizing {
                     "headline.preCompete", ["nodes": nodes, "term": term, "count": rivals.count]),
                 more: say("headline.preCompeteMore"))
         }
-        let shares: [String] = rivals.prefix(5).map {
+        let text: String = say(
+            "headline.compete", ["nodes": nodes, "term": term, "count": rivals.count])
+        let isOpen: Bool = !rivals.contains { $0.quorum.isReached(by: $0.grants) }
+        guard rivals.count <= Self.mostRivalsWithTally else {
+            return Headline(text: text, more: isOpen ? say("headline.competeOpen") : "")
+        }
+        let shares: [String] = rivals.map {
             let share = QuorumFormatter(l10n).share(.votes, from: $0.grants, of: $0.quorum)
             return say("headline.rivalShare", ["node": $0.node, "share": share])
         }
@@ -360,9 +369,8 @@ package struct HeadlineFormatter: Localizing {
         let quorum: Quorum = rivals[0].quorum
         let needSameMajority: Bool =
             quorum.outgoing == nil && rivals.allSatisfy { $0.quorum == quorum }
-        let isOpen: Bool = !rivals.contains { quorum.isReached(by: $0.grants) }
         return Headline(
-            text: say("headline.compete", ["nodes": nodes, "term": term, "count": rivals.count]),
+            text: text,
             more: needSameMajority && isOpen
                 ? say("headline.competeTally", ["votes": votes, "needed": quorum.needed])
                 : say("headline.competeMore", ["votes": votes]))

@@ -14,5 +14,5 @@ package enum HeadlineTopic: Int, CaseIterable {
     case twoMajorities, newMembers, refusesChange, destroyed, added
     case handsOver, keepsLeading
     case readWaits, readTooEarly, readAnswered, readConfirmed, refusesCommand, pending
-    case lost, held, bugPlanted, timersAligned, clientsBegin
+    case lost, held, bugPlanted, timersAligned
 }

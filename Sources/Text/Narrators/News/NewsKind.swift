@@ -92,9 +92,9 @@ struct NewsKind {
             playing = .onlyAsStage
         case .compacted: playing = .onlyAsStage
         case .timersAligned: topic = .timersAligned
-        case .workloadChanged(let clients): topic = clients == 0 ? nil : .clientsBegin
         case .campaignOrdered, .ticked, .beatOrdered, .timersSpread, .snapshotOrdered, .syncOrdered,
-            .unreachableReported, .snapshotReported, .mended, .optionsChanged, .diskFaultsChanged:
+            .unreachableReported, .snapshotReported, .mended, .optionsChanged, .diskFaultsChanged,
+            .workloadChanged:
             break
         }
     }

@@ -9,6 +9,8 @@ struct NodeNotes: Localizing {
     let node: SceneNode
     let cards: CardColumns
     let band: Band
+    /// Whether its timer is a bar in the race, which has the digits too.
+    let isRacing: Bool
 
     var l10n: Localizer { scene.l10n }
 
@@ -133,7 +135,7 @@ struct NodeNotes: Localizing {
             notes.append(Note(scene.dataFormatter.labeledForms(data.map), .soft))
         }
         if cards.vote == nil, let vote = node.voteText(l10n) { notes.append(Note([vote], .soft)) }
-        if let timer = node.timer, timer.isElection, !timer.isWaiting, !scene.isMoving {
+        if let timer = node.timer, timer.isElection, !timer.isWaiting, !scene.isMoving, !isRacing {
             let left: String = timer.text(l10n)
             let words = forms(
                 timer.isManual ? "manual.timerLeft" : "page.timeoutIn", ["left": left])

@@ -46,8 +46,10 @@ struct BallotCell {
             return token
         }
         if ballot.answer == .yes {
-            let addressed: String = format.say(
-                "wire.yesTo", ["yes": labels[0], "node": campaign.candidate])
+            let addressed: String =
+                campaign.isPreVote
+                ? format.say("wire.wouldVoteFor", ["node": campaign.candidate])
+                : format.say("wire.yesTo", ["yes": labels[0], "node": campaign.candidate])
             token.packet.contents = [addressed] + labels
         } else {
             token.packet.contents = labels

@@ -14,10 +14,6 @@ package struct MessagesView: View {
         let (body, footers) = MessagesView.parts(of: rect)
         if body.y > rect.y { columns.renderTitles(l10n, in: rect.row(0), on: &buffer) }
         renderFooters(in: footers, on: &buffer)
-        if list.numbers.isEmpty {
-            let text = "  " + say("network.nothingIsInFlight")
-            buffer.put(text, at: body.origin, style: .textDim, maxWidth: rect.width)
-        }
         let ranges = visibleRanges(of: list, in: body.height)
         let fates = context.predictedLosses
         for (row, index) in ranges.flying.enumerated() {
@@ -27,9 +23,15 @@ package struct MessagesView: View {
         }
         // Lost messages sit at the bottom of the pane, however many are in flight above them.
         let floor = body.height - ranges.lost.count
-        if floor > ranges.flying.count + 1, !ranges.lost.isEmpty {
+        let hasHeading: Bool = floor > ranges.flying.count + 1 && !ranges.lost.isEmpty
+        if hasHeading {
             let text = "  " + say("network.lostLately")
             buffer.put(text, at: body.row(floor - 1).origin, style: .textDim, maxWidth: rect.width)
+        }
+        if list.numbers.isEmpty {
+            let isHeading: Bool = !hasHeading && !ranges.lost.isEmpty
+            let text = "  " + say(isHeading ? "network.onlyLost" : "network.nothingIsInFlight")
+            buffer.put(text, at: body.origin, style: .textDim, maxWidth: rect.width)
         }
         for (row, index) in ranges.lost.enumerated() {
             let message = MessageRow(list.losses[index], l10n)

@@ -51,10 +51,14 @@ struct ActionMenu: View, ModelLocalizing {
         for index in grid.shown {
             let (item, row) = (items[index], grid.rect(of: index))
             let mark: Character = index == selected ? glyphs.now : " "
-            let direct: String = item.directKey.map { "\($0)/" } ?? "  "
-            var line = StyledLine("\(mark)\(direct)\(item.key)  ", .hintKey, .bold)
+            var line = StyledLine("\(mark)\(item.directKey ?? item.key)  ", .hintKey, .bold)
             line.append(item.title, item.disabledReason == nil ? .menu : .textDim)
-            if let reason = item.disabledReason { line.append("  (\(reason))", .textDim) }
+            // Choosing the item gives the reason too, so one that doesn't fit is left out.
+            let reason: String = item.disabledReason.map { "  (\($0))" } ?? ""
+            let whole: String = line.spans.map(\.text).joined() + reason
+            if TextMetrics.width(whole, glyphs: glyphs) <= row.width {
+                line.append(reason, .textDim)
+            }
             if index == selected {
                 buffer.fill(row, style: .cursor, modifiers: .solid)
                 line = StyledLine(line.spans.map(\.text).joined(), .cursor, .solid)

@@ -141,19 +141,19 @@ extension Model {
     func text(of tour: Tour) -> TourText {
         func key(_ action: Action) -> String { "[\(l10n.key(action))]" }
         let instruction: String = Tour.replacingKeys(tour.step.instruction, key)
+        let (note, play) = (tour.step.note, key(.playOrPause))
         switch tour.progress(of: player) {
         case .strayed where tour.isLeft:
             let page: Int = tour.stepIndex + 1
             return TourText(
                 instruction: l10n.say("tour.goOn", ["key": key(.nextStop), "page": page]))
         case .waiting where playback.isPlaying:
-            return TourText(
-                instruction: l10n.say(tour.stepIndex == 0 ? "tour.wires" : "tour.plays"))
+            return TourText(note: note, instruction: l10n.say("tour.plays"))
         case .waiting where tour.step.actions.contains(.tick):
-            let (tick, play) = (key(.tick), key(.playOrPause))
-            return TourText(instruction: l10n.say("tour.ticks", ["tick": tick, "play": play]))
+            let keys: String = l10n.say("tour.ticks", ["tick": key(.tick), "play": play])
+            return TourText(note: note, instruction: keys)
         case .waiting where !tour.step.commands.isEmpty:
-            return TourText(instruction: l10n.say("tour.needsPlay", ["play": key(.playOrPause)]))
+            return TourText(note: note, instruction: l10n.say("tour.needsPlay", ["play": play]))
         case .asked, .waiting, .done, .strayed: break
         }
         if tour.isAtEnd {
@@ -162,7 +162,9 @@ extension Model {
         }
         // While the user steps through a page, the headline tells each step.
         let hasBegun: Bool = tour.step.commands.isEmpty && tour.hasMovedOn(in: history)
-        guard let title = tourTitle, !hasBegun else { return TourText(instruction: instruction) }
+        guard let title = tourTitle, !hasBegun else {
+            return TourText(note: note, instruction: instruction)
+        }
         return TourText(title: title, claim: tour.step.claim, instruction: instruction)
     }
 

@@ -13,6 +13,8 @@ package struct Tour: Sendable {
         var condition: Condition?
         /// What to press, with the keys in brackets.
         var instruction = ""
+        /// Explains what appears while the page's commands run.
+        var note: String?
         var commands: [Command] = []
         /// What turns the page; nil if the first key does.
         var goal: Condition?
@@ -60,7 +62,11 @@ package struct Tour: Sendable {
             case .narration(.look(.focus(let focus))): steps.append(Step(title: focus.headline))
             case _ where steps.isEmpty: break
             case .narration(.say(let text)) where Tour.actions(in: text).isEmpty:
-                steps[last].claim = text
+                if steps[last].instruction.isEmpty {
+                    steps[last].claim = text
+                } else {
+                    steps[last].note = text
+                }
             case .narration(.say(let text)): steps[last].instruction = text
             case .narration(.expect(let condition)): steps[last].condition = condition
             case .narration, .branch: break

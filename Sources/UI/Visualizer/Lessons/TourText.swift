@@ -1,10 +1,12 @@
 import TerminalUI
 
-/// What the tour says in the top rows: an explanation, and below it what to press. Without an
-/// explanation, the usual headline has those rows.
+/// What the tour says in the top rows: an explanation, and below it what to press. Without a
+/// claim, the usual headline has those rows.
 struct TourText {
     var title: String?
     var claim: String?
+    /// An explanation that stands below the usual headline.
+    var note: String?
     /// With the keys in brackets.
     let instruction: String
 
@@ -17,7 +19,7 @@ struct TourText {
     var pieces: [CaptionView.Piece] {
         let own: [CaptionView.Piece?] = [
             title.map { CaptionView.Piece(.title, $0) },
-            claim.map { CaptionView.Piece(.narration, $0) },
+            (claim ?? note).map { CaptionView.Piece(.narration, $0) },
         ]
         return own.compactMap(\.self) + [CaptionView.Piece(.narration, instruction)]
     }
@@ -33,12 +35,18 @@ struct TourText {
         buffer.write(lines.map(Self.highlightingKeys), in: own.dropFirst(columns: indent.count))
 
         let above: Rect = rect.dropLast(rows: own.height)
-        guard let claim else { return above }
-        buffer.write(title ?? "", .text, .bold, in: text.row(0))
         let explanation: [StyledLine] = TextMetrics.wrap(
-            claim, columns: max(1, text.width), glyphs: buffer.glyphs
+            claim ?? note ?? "", columns: max(1, text.width), glyphs: buffer.glyphs
         ).map { StyledLine($0) }
-        buffer.write(explanation, in: text.dropFirst(rows: 1).dropLast(rows: own.height))
+        let room: Rect = text.dropFirst(rows: 1).dropLast(rows: own.height)
+        guard claim != nil else {
+            guard note != nil else { return above }
+            let rows: Rect = room.suffix(rows: explanation.count)
+            buffer.write(explanation, in: rows)
+            return above.dropLast(rows: rows.height)
+        }
+        buffer.write(title ?? "", .text, .bold, in: text.row(0))
+        buffer.write(explanation, in: room)
         return above.prefix(rows: 0)
     }
 

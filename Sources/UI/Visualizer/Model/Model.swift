@@ -241,13 +241,11 @@ package struct Model: Sendable {
     /// Pins an arrangement, which is then used whenever it fits.
     package mutating func pin(_ arrangement: Arrangement) { preferences.layout = arrangement }
 
-    /// In the hall layout, hides the forecast and, on a wide screen, suggests a larger font.
+    /// In the hall layout, hides the forecast.
     package mutating func applyHallLayout() {
         guard arrangement == .hall else { return }
         // The class may be asked who campaigns next; the forecast key reveals the answer.
         playback.isForecastShown = false
-        guard size.width > 100 else { return }
-        showNotice(l10n.say("rows.largerFont"))
     }
 
     // MARK: Notices

@@ -21,11 +21,14 @@ struct PageOverlay: Overlay {
     mutating func handle(_ key: Key, in model: Model) -> [Effect]? {
         let last = view(model).lastOffset(on: model.size, model.glyphs)
         let isReadToEnd = offset >= last
-        if page.isWelcome, isReadToEnd, key == .character(" ") {
+        // The tour goes on asking for its keys above the page.
+        let isTour: Bool = model.lessonState.shownTour != nil
+        if page.isWelcome || isTour, isReadToEnd, key == .character(" ") {
             return [.close, .trigger(.playOrPause)]
         }
         // A remote has no key that closes a page.
-        if model.isPresenting, key == .pageDown && isReadToEnd || key == .pageUp && offset == 0 {
+        let isPastEdge: Bool = key == .pageDown && isReadToEnd || key == .pageUp && offset == 0
+        if model.isPresenting || isTour, isPastEdge {
             return [.close, .resend(key)]
         }
         guard let new = PageKeys.offset(offset, after: key, on: model.size) else {

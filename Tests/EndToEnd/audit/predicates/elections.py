@@ -65,6 +65,14 @@ def are_candidates(s: Sentence, truth: Truth) -> bool:
     return all(node.role == "candidate" and node.term == s["term"] for node in nodes)
 
 
+@claim("headline.competeOpen")
+def no_rival_has_a_majority(s: Sentence, truth: Truth) -> bool:
+    candidates = {id: node for id, node in truth.nodes.items() if node.role == "candidate"}
+    term = max(node.term for node in candidates.values())
+    shares = (truth.vote_shares(id) for id, node in candidates.items() if node.term == term)
+    return not any(all(half.needs is None for half in halves) for halves in shares)
+
+
 @claim("headline.preCompete")
 def are_pre_candidates(s: Sentence, truth: Truth) -> bool:
     nodes = [truth.nodes[id] for id in s.ids("nodes")]

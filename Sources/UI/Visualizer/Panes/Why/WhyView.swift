@@ -1,5 +1,5 @@
-import RaftSim
 import Narrators
+import RaftSim
 import TerminalUI
 
 /// The Why pane. It explains a history row: its cause, its decisions with the values they compared,
@@ -27,18 +27,34 @@ struct WhyView: View, ModelLocalizing {
         let canZoom: Bool =
             model.selection.focus == .why && !model.selection.isZoomed
             && model.preferences.showsKeys
-        guard canZoom, page(in: rect, model.glyphs).omitsLines else { return sources }
-        let offer: String = say("why.zoomShowsMore", ["key": l10n.key(.zoom)])
-        let both: String = sources.isEmpty ? offer : "\(sources)  \(offer)"
-        return TextMetrics.fitting([both, offer], columns: rect.width / 2, glyphs: model.glyphs)
+        let omitsLines: Bool = canZoom && page(in: rect, model.glyphs).omitsLines
+        let offer: String = omitsLines ? say("why.zoomShowsMore", ["key": l10n.key(.zoom)]) : ""
+        let notes: String = [latestEvent, offer].filter { !$0.isEmpty }.joined(separator: "  ")
+        guard !notes.isEmpty else { return sources }
+        let all: String = sources.isEmpty ? notes : "\(sources)  \(notes)"
+        let forms: [String] = [all, notes, offer].filter { !$0.isEmpty }
+        return TextMetrics.fitting(forms, columns: rect.width / 2, glyphs: model.glyphs)
+    }
+
+    /// While the headline describes a state, the pane explains an event that it doesn't mention.
+    private var latestEvent: String {
+        guard model.selection.focus == .why, model.preferences.showsKeys, model.selectedRow == nil,
+            model.player.toldRow == nil, model.player.subjectRow == nil,
+            let time = viewModel?.subject.time, time < model.world.now
+        else { return "" }
+        return say("why.latestEvent", ["time": l10n.time(time)])
+    }
+
+    /// A lesson's focused page and the tour show only the decision, its comparison and its rule.
+    private var keepsToEssentials: Bool {
+        model.focusedPage != nil || model.lessonState.shownTour != nil
     }
 
     private func page(in rect: Rect, _ glyphs: Glyphs) -> WhyPage {
         var paragraphs = paragraphs
-        // A focused page has only the decision, its comparison and its rule. An event that is no
-        // decision would be left without any explanation.
+        // An event that is no decision would be left without any explanation.
         let essentials: [WhyParagraph] = paragraphs.filter { $0.rank <= 3 }
-        if model.focusedPage != nil, !essentials.allSatisfy(\.isRow) {
+        if keepsToEssentials, !essentials.allSatisfy(\.isRow) {
             paragraphs = essentials
             for index in paragraphs.indices { paragraphs[index].number = nil }
         }
@@ -91,9 +107,9 @@ struct WhyView: View, ModelLocalizing {
         let deciding = decidingStep(of: viewModel)
         result += viewModel.steps.enumerated().map { index, step in
             var rank = index == deciding ? 1 : step.operands.isEmpty && deciding != nil ? 6 : 4
-            // A difference from the paper outranks the effects, except on a lesson's focused page.
+            // A difference from the paper outranks the effects, but is no essential.
             let isDeparture: Bool = index >= viewModel.steps.count - viewModel.departureCount
-            if isDeparture, model.focusedPage == nil { rank = 2 }
+            if isDeparture, !keepsToEssentials { rank = 2 }
             return WhyParagraph(
                 step, number: viewModel.steps.count > 1 ? index + 1 : nil, rank: rank)
         }
@@ -106,7 +122,7 @@ struct WhyView: View, ModelLocalizing {
             return WhyParagraph(text, .whyRule, rank: index == 0 ? 3 : 7, startsGroup: index == 0)
         }
         // A difference from the paper takes their room, and not that of the deciding rule.
-        let yieldsRoom: Bool = viewModel.departureCount > 0 && model.focusedPage == nil
+        let yieldsRoom: Bool = viewModel.departureCount > 0 && !keepsToEssentials
         result += viewModel.effects.map {
             WhyParagraph($0, rank: yieldsRoom ? 3 : 2, startsGroup: $0 == viewModel.effects.first)
         }
