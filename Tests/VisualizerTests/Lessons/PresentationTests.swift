@@ -295,6 +295,15 @@ struct PresentationTests {
         var model = Model(walkthrough: walkthrough, startsPresentation: true)
         while said(model) != ["Before"] { model.handle(.pageDown) }
         model.handle(.pageDown)
+        // One frame passes hundreds of moves without looking at each.
+        var (player, budget, looks) = (model.player, 9_000_000.0, 0)
+        let pace = try #require(model.lessonState.presentation?.pace)
+        while player.world.now.microseconds < 15_000_000,
+            player.playMove(budget: &budget, pace: pace, attached: nil)
+        {
+            looks += 1
+        }
+        #expect(10 * looks < player.history.moves - model.history.moves, "\(looks)")
         var frames = 0
         while model.playback.isPlaying, frames < 1_000 {
             model.elapse(microseconds: 100_000)

@@ -259,6 +259,7 @@ struct TourTests {
         }
         let top: String = screen(of: model).text(in: try #require(model.layout).captions)
         #expect(top.contains(/[Pp]ress.*\[.+\]/), "\(top)")
+        #expect(!tour.isLeft || top.contains("[pgdn] to return"), "\(top)")
         guard !tour.isAtEnd else { return }
         model.handle(.pageDown)
         #expect(model.lessonState.tour?.stepIndex == tour.stepIndex + (tour.isLeft ? 0 : 1))

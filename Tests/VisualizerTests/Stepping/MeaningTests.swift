@@ -72,7 +72,9 @@ struct MeaningTests {
     func manyRivals() throws {
         let campaigns: String = (1...6).map { "campaign n\($0)\n" }.joined()
         let model: Model = try Stepper("cluster nodes=7 seed=7\n" + campaigns + "run 1ms").model
-        #expect(screen(of: model).text.contains("none of them has a majority yet"))
+        let headline = HeadlineFormatter(model.l10n).headline(
+            of: model.world, model.history.events)
+        #expect(headline.more == "none of them has a majority yet")
     }
 
     @Test("under a headline that tells the state, w says which event it explains")
@@ -195,10 +197,11 @@ struct MeaningTests {
 
     @Test("a later write doesn't report the term and the vote again")
     func hardState() throws {
-        let script = "cluster nodes=3 seed=7 rules=tinykv\ncampaign n1\nrun 1s"
-        let user = try Stepper(script + "\npropose n1 put x 1\nrun 200ms")
+        // The entry and the news of its commit reach n2 together.
+        let script = "cluster nodes=3 seed=7\ncampaign n1\nrun 1s\nisolate n2\npropose n1 put x 1"
+        let user = try Stepper(script + "\nrun 50ms\nheal\nrun 90ms")
         let writes: [String] = eventSentences(of: user.model).filter { $0.hasPrefix("n2 persists") }
         #expect(writes.count { $0.contains("its vote") } == 1, "\(writes)")
-        #expect(writes.last == "n2 persists entry 7")
+        #expect(writes.last == "n2 persists entry 2")
     }
 }
