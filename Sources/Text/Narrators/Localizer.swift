@@ -112,6 +112,12 @@ package struct Localizer: Sendable {
         node != .none && node.arrayIndex < names.count ? names[node.arrayIndex] : node.description
     }
 
+    /// Gives a sentence a capital first letter, unless it starts with the name of a node.
+    package func capitalized(_ sentence: String) -> String {
+        let word = String(sentence.prefix { !" ,':".contains($0) })
+        return names.contains(word) ? sentence : sentence.capitalizedFirst
+    }
+
     /// The name of the node that `voter` voted for, or "itself".
     func name(_ candidate: NodeID, by voter: NodeID) -> String {
         candidate == voter ? say("breach.itself") : name(candidate)

@@ -94,7 +94,7 @@ final class Recorder {
         }
     }
 
-    /// Says where the recording continues, for each file that another program has taken over.
+    /// Says where the recording continues, if not in the file that the user expects.
     private(set) var renameNotices: [String] = []
     private var reportedMoves = 0
 
@@ -155,15 +155,26 @@ final class Recorder {
     }
 
     private func begin() {
-        if hasBegun {
-            // A suspended recording stays open, because it continues later.
-            let isSuspended = suspended.values.contains { $0 === file }
-            if !isSuspended { trackRename(file) { $0.close() } }
-            if !isSuspended, !file.isWritten { earlier.append(file) }
-            let taken = earlier + [file] + Array(suspended.values)
-            file = RecordingFile(new: folder.newRecording(besides: taken.map(\.url)))
-        }
+        if hasBegun { leaveFile() }
         hasBegun = true
         didBegin(url)
+    }
+
+    /// Goes on to the file for a new cluster. That is the user's own file while it is unused.
+    private func leaveFile() {
+        let old: RecordingFile = file
+        // A suspended recording stays open, because it continues later.
+        let isSuspended = suspended.values.contains { $0 === old }
+        let isChosen: Bool = old === chosen && !isSuspended
+        if isChosen, old.startOverIfUnused() { return }
+        if !isSuspended { trackRename(old) { $0.close() } }
+        if !isSuspended, !old.isWritten { earlier.append(old) }
+        let taken = earlier + [old] + Array(suspended.values)
+        file = RecordingFile(new: folder.newRecording(besides: taken.map(\.url)))
+        guard isChosen else { return }
+        renameNotices.append(
+            say(
+                "notice.recordedApart", ["old": old.url.lastPathComponent, "new": url.pathFromHome])
+        )
     }
 }

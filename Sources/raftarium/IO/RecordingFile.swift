@@ -46,6 +46,18 @@ final class RecordingFile {
         unwritten.append(contentsOf: encoding.bytes(of: Array(bytes)))
     }
 
+    /// Empties the file if it has nothing after the line that creates its cluster.
+    /// - Returns: whether it did.
+    func startOverIfUnused() -> Bool {
+        let linesOfHeader = 3
+        let lines = (written + unwritten).split(separator: UInt8(ascii: "\n"))
+        guard lines.count == linesOfHeader, lines.last?.starts(with: "cluster ".utf8) == true,
+            descriptor < 0 || isIntact() && ftruncate(descriptor, 0) == 0
+        else { return false }
+        (written, unwritten) = ([], [])
+        return true
+    }
+
     /// Removes a last line that its writer did not finish.
     func removeUnfinishedLine() -> Bool {
         guard !written.isEmpty else { return false }

@@ -87,6 +87,20 @@ struct RecorderTests {
                 == "/somewhere/else/.config/raftarium/config.toml")
     }
 
+    @Test(
+        "a new cluster takes the user's file while that is unused, and otherwise says where it is")
+    func secondCluster() {
+        let own = folder.appendingPathComponent("own.raft")
+        let recorder = Recorder(folder: state, url: own)
+        recorder.append(["raftarium 1", "cluster nodes=3"])
+        recorder.append(["raftarium 1", "cluster nodes=5", "step 1"])
+        #expect(recorder.renameNotices.isEmpty && recorder.url == own)
+        recorder.append(["raftarium 1", "cluster nodes=7"])
+        #expect(text(own)?.split(separator: "\n").dropFirst(2) == ["cluster nodes=5", "step 1"])
+        #expect(recorder.takeRenameNotice()?.hasSuffix(recorder.url.lastPathComponent) == true)
+        #expect(text(recorder.url)?.hasSuffix("cluster nodes=7\n") == true)
+    }
+
     enum Save: CaseIterable { case byRenaming, keepingABackup, staleInPlace }
 
     @Test(

@@ -13,10 +13,10 @@ struct ControlTests {
     @Test(
         "the menu shows an action's direct key, which does the same as its own",
         arguments: ["x1", "e3", "i8", "f9", "E5"])
-    func directKeys(keys: String) throws {
+    func directKeys(keys: String) {
         var direct = modelAfter(elected)
         press("2a", on: &direct)
-        #expect(screen(of: direct).text.contains(try Regex("[│►] ?\(keys.prefix(1))  [a-z]")))
+        #expect(screen(of: direct).text.contains("\(keys.prefix(1)) or \(keys.suffix(1))  "))
         var own = direct
         let moves = own.history.moves
         press(String(keys.prefix(1)), on: &direct)
@@ -42,6 +42,23 @@ struct ControlTests {
         #expect(
             screen(of: model).text.contains("these were recently lost"), "\(screen(of: model).text)"
         )
+    }
+
+    @Test(
+        "a range names each node, also in the key bar",
+        arguments: [("S1..S3", "S2"), ("S0..2", "S1"), ("a..c", "(b)"), ("x..y..z,b2", "b2")])
+    func names(list: String, second: String) {
+        let model = modelAfter("cluster nodes=3 names=\(list)\ncampaign n2\nrun 60ms")
+        let text: String = screen(of: model).text
+        #expect(text.contains("x crash \(second)"), "\(text)")
+    }
+
+    @Test("a filter for a candidate shows the answer of a voter that was busy")
+    func busyVoter() {
+        var model = modelAfter(
+            "cluster nodes=3 seed=7 disk=20ms\ncampaign n2\nrun 10ms\ncampaign n1\nrun 100ms")
+        press(":filter n1\n", on: &model)
+        #expect(screen(of: model).text.contains("n3 refuses to vote for n1"))
     }
 
     @Test("the selected node has a pointer, and its whole band takes a click")

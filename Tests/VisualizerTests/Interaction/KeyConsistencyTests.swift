@@ -94,8 +94,9 @@ struct KeyConsistencyTests {
         #expect(["v", "6", "7", "m", "x"].allSatisfy { meanings[$0] != nil })
     }
 
-    private func row(of item: MenuItem) -> String {
-        "\(item.directKey ?? item.key)  \(item.title.prefix(20))"
+    private func isShown(_ item: MenuItem, in text: String) -> Bool {
+        let words: String = text.split(separator: " ").joined(separator: " ")
+        return words.contains("\(item.key) \(item.title.prefix(20))")
     }
 
     @Test("the menu shows all its items at 80x24", arguments: 1...5)
@@ -103,7 +104,7 @@ struct KeyConsistencyTests {
         var model = led()
         press("\(node)a", on: &model)
         let text = screen(of: model).text
-        #expect(model.menu.filter { !text.contains(row(of: $0)) } == [])
+        #expect(model.menu.filter { !isShown($0, in: text) } == [])
     }
 
     @Test("a menu that does not fit counts what is hidden above and below")
@@ -112,7 +113,7 @@ struct KeyConsistencyTests {
         press("a", on: &model)
         func hidden() -> Int {
             let text = screen(of: model).text
-            return model.menu.count { !text.contains(row(of: $0)) }
+            return model.menu.count { !isShown($0, in: text) }
         }
         #expect(screen(of: model).text.contains("↓ \(hidden()) more"))
         model.handle(.up)

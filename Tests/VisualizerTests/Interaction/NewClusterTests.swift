@@ -69,6 +69,18 @@ struct NewClusterTests {
         #expect(options.gcLimit == 32 && options.chunk == 1_024)
     }
 
+    @Test("a typed cluster waits if the last one was paused")
+    func paused() {
+        #expect(!model("s:cluster nodes=3\n").playback.isPlaying)
+    }
+
+    @Test("playback doesn't capitalize a node's name")
+    func names() throws {
+        var viewer = try Viewer("cluster nodes=3 seed=7 names=ada,bob,cy")
+        viewer.watch(for: 5)
+        #expect(viewer.sentences.contains("bob starts an election for term 1"))
+    }
+
     @Test("one batch makes a crashed follower need a snapshot", arguments: RuleSet.allCases)
     func batchFillsTheLog(rules: RuleSet) {
         let options = Options.ofTerminalSession.ofNewCluster(under: rules)

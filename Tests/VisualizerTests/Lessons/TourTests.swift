@@ -232,6 +232,11 @@ struct TourTests {
         #expect(model.lessonState.tour?.stepIndex == 1)
     }
 
+    @Test("a subscript is not taken for a key")
+    func subscripts() {
+        #expect(Tour.replacingKeys("[0] goes to log[0]") { _ in "home" } == "home goes to log[0]")
+    }
+
     @Test("the instruction looks different from the explanation")
     func instruction() throws {
         let buffer: ScreenBuffer = screen(of: try model())

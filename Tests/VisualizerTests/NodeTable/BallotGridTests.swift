@@ -55,7 +55,7 @@ struct BallotGridTests {
     func resentAfterRestart() {
         var model = model(
             "cluster nodes=3 rules=paper resend=on; crash n3; campaign n1; campaign n2; run 40ms")
-        #expect(!screen(of: model).text.contains("nobody can win"))
+        #expect(!eventSentences(of: model).contains { $0.contains("nobody can win") })
         model.perform("restart n3")
         model.perform("run until leader")
         #expect(model.world.states.allSatisfy { $0.term == 1 })

@@ -105,6 +105,7 @@ struct PlaybackTests {
         var viewer = try Viewer(script.replacing("; ", with: "\n"))
         viewer.watch(for: 8)
         #expect(viewer.sentences.contains("Nobody can win term 1"), "\(viewer.sentences)")
+        #expect(eventSentences(of: viewer.model).contains("nobody can win term 1"))
     }
 
     @Test("a frame whose time runs out at the first candidate still shows them all", .slow)

@@ -64,7 +64,7 @@ extension Grammar {
                 plan.options = Options(rules: try value.choice(.optionValue))
                 plan.namedDefaults.insert(ClusterPlan.rulesName)
             case "names":
-                plan.names = value.text.split(separator: ",").map(String.init)
+                plan.names = value.text.split(separator: ",").flatMap(NameRange.names)
             case "strict" where value.text == "on" || value.text == "off":
                 plan.isStrict = value.text == "on"
             case "strict":

@@ -76,6 +76,7 @@ extension Simulation {
             }
             tally.isSplit =
                 majority.isReached(by: voters) && cast >= majority.needed && !hasLostMajority
+            tally.hasLostMajority = hasLostMajority
             record(.termLost(election.term, tally), at: .none, into: &trace)
         }
         for offset in openElections.indices.reversed() {
@@ -267,6 +268,8 @@ public struct VoteTally: Hashable, Sendable {
     /// Whether the candidates' votes would have been a majority for one of them. If not, the term
     /// is lost for another reason, such as refusals or lost messages.
     package internal(set) var isSplit = true
+    /// Whether a majority has voted for a loser. Its number is then only of the votes that arrived.
+    package internal(set) var hasLostMajority = false
 
     /// Sorts the candidates by votes, most first; ties go to the lowest node number.
     public init(_ results: [(candidate: NodeID, votes: Int)]) {

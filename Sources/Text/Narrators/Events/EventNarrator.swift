@@ -164,7 +164,9 @@ package struct EventNarrator: Localizing {
         guard tally.isFinal else {
             return say(tally.isSplit ? "event.termSplit" : "event.termStalled", ["term": term])
         }
-        guard tally.isComplete else { return say("playback.termLost", ["term": term]) }
+        guard tally.isComplete, !tally.hasLostMajority else {
+            return say("playback.termLost", ["term": term])
+        }
         return tally.count > 1 && Set(votes).count == 1
             ? say("event.termLostAlike", count: votes[0], ["term": term])
             : say("event.termLost", count: votes.first ?? 0, ["term": term])

@@ -80,7 +80,7 @@ package struct HeadlineFormatter: Localizing {
     package func headline(_ claim: HeadlineClaim) -> Headline {
         switch claim {
         case .requests(let requests):
-            return Headline(text: UserRequestFormatter.sending(requests, l10n).capitalizedFirst)
+            return Headline(text: l10n.capitalized(UserRequestFormatter.sending(requests, l10n)))
         case .event(let news): return headline(news)
         case .crash(let node, let loss):
             return headline(
@@ -134,7 +134,7 @@ package struct HeadlineFormatter: Localizing {
             let text: String = l10n.fitting(Self.usualColumns, .unicode, tried: l10n.brevity) {
                 EventNarrator($0).plainSentence(ofStop: event)
             }
-            return Headline(text: text.capitalizedFirst)
+            return Headline(text: l10n.capitalized(text))
         case .staleVictory(let event, let term):
             var headline: Headline = headline(.happened(event))
             headline.more = say("headline.isStale", ["node": event.node, "term": term])

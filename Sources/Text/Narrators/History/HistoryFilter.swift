@@ -53,12 +53,17 @@ package struct HistoryFilter: Hashable, Sendable {
             text)
     }
 
-    /// Whether an event happened at one of the nodes, delivers or loses a message of theirs, or
-    /// changes one of their links.
+    /// Whether an event happened at one of the nodes, delivers or loses a message of theirs,
+    /// answers their request for a vote, or changes one of their links.
     private func concerns(_ event: Event) -> Bool {
         if nodes.contains(event.node) { return true }
         switch event.kind {
         case .network(.delivered(_, _, let from)): return nodes.contains(from)
+        // A busy voter answers later than the request arrives, in a row of its own.
+        case .fact(.election(.voteGranted(_, _, _, let candidate, _))),
+            .fact(.election(.voteRefused(_, _, _, let candidate, _, _, _))),
+            .fact(.election(.voteIgnored(let candidate, _, _, _, _))):
+            return nodes.contains(candidate)
         case .network(.lost(_, _, let from, let to, _)),
             .network(.linkChanged(let from, let to, _)),
             .network(.linkFaultsChanged(let from, let to)):

@@ -29,12 +29,13 @@ package struct CommentaryFormatter: Localizing {
         case .noLeader:
             text = say(history.world.isObserved ? "seen.nobodyLeads" : "live.nobodyLeads")
         case .event(let main):
-            text =
+            let sentence: String =
                 l10n.fitting(Self.columns, .unicode, tried: l10n.brevity) {
                     let formatter = CommentaryFormatter($0)
                     return formatter.ownSentence(main, in: history.world)
                         ?? formatter.row(of: main, in: history)
-                }.capitalizedFirst
+                }
+            text = l10n.capitalized(sentence)
         }
         return Headline(text: text, more: Obstacle(in: history.world)?.sentence(l10n) ?? "")
     }

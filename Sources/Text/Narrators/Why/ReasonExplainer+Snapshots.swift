@@ -20,7 +20,7 @@ extension ReasonExplainer {
                 let sentence = SnapshotFormatter(snapshot, l10n).restart
             else { return nil }
             return Reason(
-                sentence: sentence.capitalizedFirst + ".",
+                sentence: l10n.capitalized(sentence) + ".",
                 event: history.event(numbered: setback.event)?.event)
         default: return nil
         }

@@ -43,15 +43,26 @@ struct ActionMenu: View, ModelLocalizing {
         return Grid(box: box, columns: columns, shown: first..<first + visible)
     }
 
+    private func keys(of item: MenuItem) -> String {
+        guard let direct = item.directKey else { return String(item.key) }
+        return say("screen.eitherKey", ["direct": String(direct), "own": String(item.key)])
+    }
+
     func render(in rect: Rect, on buffer: inout ScreenBuffer) {
         let (items, grid, glyphs) = (model.menu, grid(in: rect), buffer.glyphs)
         let target = model.messageInFocus.map { "m\($0)" } ?? "\(model.target)"
         let title = say("screen.whatCanBeDone", ["target": target])
         _ = buffer.drawPopup(title, note: say("screen.enterDoesItEsc"), in: grid.box)
+        // The widest keys in each column, by the column's left edge.
+        let keyWidths = Dictionary(
+            grid.shown.map { (grid.rect(of: $0).x, TextMetrics.width(keys(of: items[$0]))) },
+            uniquingKeysWith: max)
         for index in grid.shown {
             let (item, row) = (items[index], grid.rect(of: index))
             let mark: Character = index == selected ? glyphs.now : " "
-            var line = StyledLine("\(mark)\(item.directKey ?? item.key)  ", .hintKey, .bold)
+            let cell: String = TextMetrics.pad(
+                keys(of: item), columns: keyWidths[row.x] ?? 0, glyphs: glyphs)
+            var line = StyledLine("\(mark)\(cell)  ", .hintKey, .bold)
             line.append(item.title, item.disabledReason == nil ? .menu : .textDim)
             // Choosing the item gives the reason too, so one that doesn't fit is left out.
             let reason: String = item.disabledReason.map { "  (\($0))" } ?? ""

@@ -18,8 +18,7 @@ package struct MenuItem: Hashable, Sendable {
     package let effect: Effect
     /// Why it cannot be done now.
     package let disabledReason: String?
-    /// The key that does the same outside the menu, if the menu has no other use for it. The menu
-    /// shows this one, and takes both.
+    /// The key that does the same outside the menu, if the menu has no other use for it.
     package var directKey: Character?
 }
 

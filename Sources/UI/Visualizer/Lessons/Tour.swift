@@ -91,15 +91,18 @@ package struct Tour: Sendable {
 
     /// Replaces each key in a sentence, brackets included, with what `name` returns for its action.
     static func replacingKeys(_ text: String, _ name: (Action) -> String) -> String {
-        text.split(separator: "[", omittingEmptySubsequences: false).enumerated().map {
-            index, part in
-            guard index > 0, let end = part.firstIndex(of: "]"),
+        let parts: [Substring] = text.split(separator: "[", omittingEmptySubsequences: false)
+        return zip(parts, parts.dropFirst()).reduce(String(parts[0])) { result, pair in
+            let (before, part) = pair
+            // As in `log[0]`.
+            let isSubscript: Bool = before.last?.isLetter == true
+            guard !isSubscript, let end = part.firstIndex(of: "]"),
                 let row = Action.table.first(where: {
                     !$0.isForPresenting && $0.keyNames.contains(String(part[..<end]))
                 })
-            else { return index > 0 ? "[\(part)" : String(part) }
-            return "\(name(row.action))\(part[end...].dropFirst())"
-        }.joined()
+            else { return "\(result)[\(part)" }
+            return "\(result)\(name(row.action))\(part[end...].dropFirst())"
+        }
     }
 
     var step: Step { steps[stepIndex] }

@@ -137,7 +137,7 @@ extension LinearFormatter {
     }
 
     private func sentence(_ text: String, citing rule: Rule?) -> String {
-        punctuated(text).capitalizedFirst + (rule.map { " \(punctuated(source($0)))" } ?? "")
+        l10n.capitalized(punctuated(text)) + (rule.map { " \(punctuated(source($0)))" } ?? "")
     }
 
     var newestRow: String { line(.selected, say("linear.theNewestEventAgain")) }

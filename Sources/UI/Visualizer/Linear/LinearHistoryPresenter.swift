@@ -35,12 +35,12 @@ struct LinearHistoryPresenter: ModelLocalizing {
         let row = model.story.rows[index]
         let time = say("linear.step6", ["step": row.step, "time": format.time(row.time)])
         if let viewModel = ObservedRowViewModel(index, in: model) {
-            return ["\(time) \(format.punctuated(viewModel.sentence).capitalizedFirst)"]
+            return ["\(time) \(l10n.capitalized(format.punctuated(viewModel.sentence)))"]
                 + (viewModel.rule.map { [format.rule($0)] } ?? [])
                 + viewModel.explanations.map { format.line(.why, $0) }
         }
         let viewModel = WhyViewModel(index, in: model)
-        lines.append("\(time) \(format.punctuated(viewModel.sentence).capitalizedFirst)")
+        lines.append("\(time) \(l10n.capitalized(format.punctuated(viewModel.sentence)))")
         lines += viewModel.bugs.map { format.line(.why, RuleFormatter(l10n).injectedBug($0)) }
         lines.append(format.line(.why, viewModel.causeSentence))
         lines += viewModel.steps.map { format.line(.why, $0.text) }

@@ -16,7 +16,7 @@ struct LinearNodePresenter: ModelLocalizing {
         let headline = model.headline(l10n)
         let viewModel = model.overview
         let nodes = viewModel.groups.flatMap(Array.init)
-        let more = headline.more.isEmpty ? "" : " " + headline.more.capitalizedFirst
+        let more = headline.more.isEmpty ? "" : " " + l10n.capitalized(headline.more)
         return [format.line(.now, format.punctuated(headline.text) + more)]
             + nodes.map { node in
                 row(NodeFacts(node, in: viewModel, l10n, model.glyphs))

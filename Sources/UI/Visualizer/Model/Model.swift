@@ -81,6 +81,7 @@ package struct Model: Sendable {
         let old = self
         self = Model(setup: setup, size: size)
         keepUserSettings(of: old)
+        playback.isPlaying = old.playback.isPlaying
         lessonState.suspended = old.lessonState.suspended
         lessonState.lessonsOpened = old.lessonState.lessonsOpened
         input.hasReceivedKey = old.input.hasReceivedKey

@@ -39,6 +39,6 @@ struct CauseChainFormatter: Localizing {
         }
         let row = explained.player.story.rows[explained.number]
         let time = say("linear.step6", ["step": row.step, "time": format.time(row.time)])
-        return ("\(time) \(format.punctuated(sentence).capitalizedFirst)", reasons)
+        return ("\(time) \(l10n.capitalized(format.punctuated(sentence)))", reasons)
     }
 }

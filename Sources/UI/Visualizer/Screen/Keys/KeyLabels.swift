@@ -64,13 +64,16 @@ struct KeyLabels: ModelLocalizing {
 
     /// What a key would do now, and to which node or message if it has a target.
     private func targetedLabel(for action: Action) -> String {
-        switch action.command(in: model) {
+        func name(_ node: NodeReference) -> String {
+            if case .node(let id) = node { l10n.name(id) } else { "\(node)" }
+        }
+        return switch action.command(in: model) {
         case .message(let message, .drop): say("status.drop", ["value": message])
         case .message(let message, .deliver): say("status.deliver", ["value": message])
-        case .crash(let node, _, _): say("status.crash", ["target": node])
-        case .restart(let node): say("status.restart", ["restartTarget": node])
-        case .rejoin(let node): say("status.join", ["target": node])
-        case .isolate(let node): say("status.isolate", ["target": node])
+        case .crash(let node, _, _): say("status.crash", ["target": name(node)])
+        case .restart(let node): say("status.restart", ["restartTarget": name(node)])
+        case .rejoin(let node): say("status.join", ["target": name(node)])
+        case .isolate(let node): say("status.isolate", ["target": name(node)])
         case .propose(.node(let node), _, _): say("status.propose", ["node": node])
         default: ActionFormatter(l10n).hint(action)
         }
