@@ -232,7 +232,7 @@ def test_documented_command_works(program, interface, samples, folder, request, 
 
 
 def test_documented_prompt_commands_exist(program):
-    prompt = (ROOT / "Sources/Documentation/Guide/Prompt.md").read_text(encoding="utf-8")
+    prompt = (ROOT / "Sources/Documentation/Guide/Keys.md").read_text(encoding="utf-8")
     known = set(re.findall(r"^\| `:(\w+)", prompt, re.M))
     known |= {"help", *re.findall(r"^\w+", program.output("help", "commands"), re.M)}
     snippets = itertools.chain.from_iterable(map(code_snippets, DOCS))

@@ -38,9 +38,11 @@ def test_syllabus(program: Program, group: str) -> None:
     assert_section("Lessons", group, "| Name | Subject |\n|---|---|\n" + rows)
 
 
-def test_whole_lesson(program: Program) -> None:
+def test_first_page_of_a_lesson(program: Program) -> None:
     script = program.output("scenarios", "--text", "split-vote")
-    assert_section("Scripts", "lesson", fenced("raft", script))
+    # The questions are only for the search in `help`.
+    page = re.sub(r"# Questions: .*\n", "", script[: script.index("\nwait\n")])
+    assert_section("Scripts", "lesson", fenced("raft", page + "\nwait"))
 
 
 def test_grades(program: Program, folder: Path, monkeypatch: pytest.MonkeyPatch) -> None:

@@ -7,9 +7,9 @@ import HelpSearch
 package enum ManualParagraphs {
     static let pages = [
         "CommandLine", "CheckingYourLogs", "RealClusters", "RecordingsAndExports", "Screen",
-        "Configuration", "LinearMode", "Scripts", "TryingSettings", "Attach", "LogFormat",
-        "Debugger", "Source", "AttachRaftstore", "ScreenReference", "DebuggerReference",
-        "ExportReference", "RecordingFormat", "AttachReference", "Lessons", "Keys",
+        "Configuration", "Scripts", "Attach", "Debugger", "Source", "ScreenReference",
+        "DebuggerReference", "ExportReference", "RecordingFormat", "AttachReference", "Lessons",
+        "Keys", "Installing",
     ]
 
     package static var entries: [HelpEntry] { pages.flatMap(entries) }

@@ -4,9 +4,9 @@ import Platform
 
 @main
 struct Raftarium: ParsableCommand {
-    static let version = "raftarium 1.1"
+    static let version = "raftarium 1.2"
     /// The release date of this version, shown in the man page.
-    static let releaseDate = "2027-01-02"
+    static let releaseDate = "2027-01-04"
 
     static let configuration = CommandConfiguration(
         abstract: say("cli.raftarium.abstract"),

@@ -26,7 +26,7 @@ struct DocImageTests {
     /// The README's film. Like the next two images, it is generated from the script next to it.
     static let film = Picture(
         name: "film",
-        arguments: [Repository.url("\(folder)/film.raft").path, "--size", "80x24"],
+        arguments: [Repository.url("\(folder)/film.raft").path, "--size", "100x25", "--fps", "6"],
         format: "--film")
 
     static let overview = Picture(
@@ -55,6 +55,13 @@ struct DocImageTests {
             .run()
         }
         try expectSnapshot(output.text("picture.svg"), at: "\(Self.folder)/\(picture.name).svg")
+    }
+
+    @Test("README's film takes at most 45 seconds")
+    func length() throws {
+        let film: String = try Repository.text("\(Self.folder)/film.svg")
+        let seconds = try #require(film.firstMatch(of: /animation-duration:([\d.]+)s/)?.output.1)
+        #expect(try #require(Double(seconds)) <= 45)
     }
 
     @Test("the guide to exports shows each image and the command that generates it")

@@ -30,6 +30,9 @@ struct DocScreenTests {
             shows: "n2 commits entry 2"),
         Screen(name: "ballots", keys: "Ass", shows: "Nobody wins term 1"),
         Screen(
+            name: "contest", keys: "Assw", size: Size(width: 100, height: 28),
+            shows: "n1, n2 and n3 timed out"),
+        Screen(
             name: "caption",
             keys:
                 ":title An election\n:say Nobody leads yet.\n:ask Who will win? answer n2\n"

@@ -17,7 +17,7 @@ struct DocTableTests {
     static let lists: [List] = {
         let words = Localizer()
         return [
-            list("prompt", "Prompt", words.promptAsMarkdown),
+            list("prompt", "Keys", words.promptAsMarkdown),
             list("commands", "Scripts", words.commandsAsMarkdown),
             list("conditions", "Scripts", words.conditionsAsMarkdown),
             list("options", "Scripts", words.optionsAsMarkdown),
