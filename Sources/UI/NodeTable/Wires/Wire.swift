@@ -287,8 +287,9 @@ struct Wire {
         let details: [String] = token.packet.details
         let names: [String] = isNamed ? [] : token.tellingNames
         let both: [String] = names.prefix(1).flatMap { name in details.map { "\(name): \($0)" } }
+        let wordings: [String] = Array(both.prefix(1)) + details + names
         return canvas.place(
-            both.prefix(1) + details + names, in: track, rows: route.band.rowsBesideWire,
+            wordings, in: track, rows: route.band.rowsBesideWire,
             near: columns.lowerBound + (token.packet.isOutbound ? 1 : 0),
             details.isEmpty ? .dim : .soft)
     }

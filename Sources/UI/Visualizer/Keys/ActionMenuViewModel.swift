@@ -163,12 +163,15 @@ struct ActionMenuViewModel: ModelLocalizing {
             item("l", say("screen.faultsOfALink", ["node": node]), .draft("link \(node) ")),
             item("J", say("screen.addNode", ["node": world.nextNode ?? node]), .action(.addNode)),
         ]
-        return first + [trafficItem] + memberItems(node, noLeader) + faults
-            + lectureItems(node, down) + rest
-            + demonstrations(at: node) + [
-                item("=", say("whatIf.menu"), .action(.whatIf)),
-                item(";", say("whatIf.menuEdit"), .action(.edit)),
-            ] + [timeoutsItem]
+        let whatIfs: [MenuItem] = [
+            item("=", say("whatIf.menu"), .action(.whatIf)),
+            item(";", say("whatIf.menuEdit"), .action(.edit)),
+        ]
+        let groups: [[MenuItem]] = [
+            first, [trafficItem], memberItems(node, noLeader), faults, lectureItems(node, down),
+            rest, demonstrations(at: node), whatIfs, [timeoutsItem],
+        ]
+        return Array(groups.joined())
     }
 
     /// Switches between manual and automatic election timeouts.

@@ -76,7 +76,8 @@ struct StatusLine: ModelLocalizing {
         guard !chosen.isEmpty else { return rest }
         let spans = chosen.sorted { $0.place < $1.place }.map { [$0.span] }
             .joined(separator: [StyledLine.Span(separator, .border)])
-        let line = StyledLine([StyledLine.Span(" ")] + spans + [StyledLine.Span(" ")])
+        let margin: [StyledLine.Span] = [StyledLine.Span(" ")]
+        let line = StyledLine(margin + Array(spans) + margin)
         line.render(in: rect.suffix(columns: line.width(glyphs)), on: &buffer)
         return rest
     }
