@@ -213,8 +213,11 @@ def _subject(tally: Phrase, node: Node, side: Side, truth: Truth) -> str:
         if candidates and str(node.id) not in candidates:
             return ""
         return campaign_heading(node.id, title.term, title.is_pre_vote)
-    is_pre_vote = node.role == "precandidate"
-    return campaign_heading(node.id, node.term + is_pre_vote, is_pre_vote)
+    # Without a title that names a term, the tally is that of the node's latest campaign.
+    changes = truth.past("roleChanged", node=node.id)
+    start = [change for change in changes if change["to"] in ("candidate", "precandidate")][-1]
+    is_pre_vote = start["to"] == "precandidate"
+    return campaign_heading(node.id, start["term"] + is_pre_vote, is_pre_vote)
 
 
 def texts_beside_log(row: NodeRow, side: Side) -> list[str]:
