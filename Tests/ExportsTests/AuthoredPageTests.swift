@@ -11,7 +11,10 @@ import Testing
 struct AuthoredPageTests {
     private typealias Page = (caption: String, seen: Model)
 
-    private static let seeds: [Int] = requestedSeeds("AUTHOR_SEEDS") ?? sample(3, of: 1...60)
+    /// In these, a `look` and a `focus` follow the last caption.
+    private static let trailingLooks: Set<Int> = [32, 39]
+    private static let seeds: [Int] =
+        requestedSeeds("AUTHOR_SEEDS") ?? trailingLooks.union(sample(3, of: 1...60)).sorted()
 
     private var settings: ScreenAnimation.Settings {
         var settings = ScreenAnimation.Settings()
@@ -83,12 +86,17 @@ struct AuthoredPageTests {
     }
 
     /// A screen without what only its user has: key hints and the forecast.
-    private func published(_ original: Model) -> Model {
+    /// - Parameter earlierFocus: that of an earlier page, whose rows a film keeps.
+    private func published(_ original: Model, after earlierFocus: PageFocus? = nil) -> Model {
         var model = Model(
             showing: SessionRunner(history: original.history), size: original.size, glyphs: .unicode
         )
         model.setCatalog(original.l10n.catalog)
         model.playback.isPlaying = false
+        if let earlierFocus {
+            model.look(at: .focus(earlierFocus))
+            model.leavePage()
+        }
         model.selection = original.selection
         model.highlightChanges()
         if let page = original.focusedPage { model.look(at: .focus(page.focus)) }
@@ -149,6 +157,7 @@ struct AuthoredPageTests {
             AnimatedSVG(script, span: script.whole, settings: settings, theme: .plain, title: "")
                 .svg)
         var (terminal, events) = (PlainTerminal(settings.size), cast[...])
+        var earlierFocus: PageFocus?
         for page in pages {
             let caption = ExportCaption(.narration, page.caption)
             let start = try #require(
@@ -158,7 +167,8 @@ struct AuthoredPageTests {
             {
                 try terminal.read(events.removeFirst()[2] as? String ?? "")
             }
-            let seen: Model = published(page.seen)
+            let seen: Model = published(page.seen, after: earlierFocus)
+            earlierFocus = page.seen.focusedPage?.focus ?? earlierFocus
             var screen = ScreenBuffer(size: seen.size)
             RootView(seen).render(in: screen.bounds, on: &screen)
             for area in [seen.layout?.table, seen.layout?.rect(of: .messages)].compactMap(\.self) {

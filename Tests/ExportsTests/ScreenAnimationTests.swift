@@ -179,6 +179,6 @@ struct ScreenAnimationTests {
         settings.framesPerSecond = 1
         let span = try script.span(from: from, to: nil)
         let text = ScreenAnimation.lastFrame(script, span: span, settings: settings).text
-        #expect(!text.contains("nothing has happened yet") && text.contains("0.200s"))
+        #expect(text.contains("becomes leader in term 1"))
     }
 }

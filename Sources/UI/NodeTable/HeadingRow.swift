@@ -48,10 +48,7 @@ struct HeadingRow: Localizing {
         // A rival that may still win matters more than the cards' headings, and a past one less.
         let hasOpenRivals: Bool = campaigns.contains { $0.outcome == .running }
         if !hasOpenRivals { headings.drawCardHeadings(on: &canvas) }
-        // Right after the last index, the note would be read together with that.
-        let hasWall: Bool = !table.layout.walls.isEmpty
-        canvas.place(
-            omitted, in: row, rows: [y], near: hasWall ? Canvas.rightEnd : Canvas.leftEnd, .dim)
+        draw(omitted: omitted, on: &canvas)
         if hasOpenRivals { headings.drawCardHeadings(on: &canvas) }
 
         canvas.marks.isTimerNamed = nameTimers(on: &canvas)
@@ -74,6 +71,21 @@ struct HeadingRow: Localizing {
         else { return }
         canvas.marks.countedMessages += missing
         if both.contains(text) { omitted = [] }
+    }
+
+    /// Among the indexes, the note's numbers would be read as such, so it goes there last.
+    private func draw(omitted forms: [String], on canvas: inout Canvas) {
+        let hasWall: Bool = !table.layout.walls.isEmpty
+        let end: Int = hasWall ? Canvas.rightEnd : Canvas.leftEnd
+        let beside: [Range<Int>] = hasWall ? [aboveWires, aboveCards] : [aboveCards, aboveWires]
+        let hasIndexes: Bool = (table.axis?.lastInUse ?? 0) > 0
+        let areas: [Range<Int>] = hasIndexes ? beside : [row]
+        for form in forms {
+            for area in areas {
+                if canvas.place([form], in: area, rows: [y], near: end, .dim) != nil { return }
+            }
+        }
+        canvas.place(Array(forms.suffix(1)), in: row, rows: [y], near: end, .dim)
     }
 
     /// Next to an index or a title, a note would be read together with that.

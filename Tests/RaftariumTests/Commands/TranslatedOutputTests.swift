@@ -1,7 +1,7 @@
-import LogChecker
-import RaftSim
 import ContentLibrary
+import LogChecker
 import Narrators
+import RaftSim
 import TerminalUI
 import TestSupport
 import Testing
@@ -19,7 +19,7 @@ struct TranslatedOutputTests {
             "story", "messages", "phases", "keys", "esc", "ASCII", "Unicode", "truecolor",
             "disabled", "README", "en", "or", "dark", "light", "xyzzy", "COLORTERM", "nodes",
             "seed", "split-vote", "figure-8", "raft", "true", "violation", "replication",
-            "persistence", "snapshots",
+            "persistence", "snapshots", "manual", "svg", "png",
         ]
         names.formUnion(Raftarium.commandNames)
         for command in Raftarium.configuration.subcommands {

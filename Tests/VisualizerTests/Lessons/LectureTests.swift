@@ -145,6 +145,7 @@ struct LectureTests {
             lecture.wait(seconds: 10)
             lecture.type("H")
             lecture.wait(for: "chunks")
+            lecture.wait { $0.world.incomingSnapshots.isEmpty }
             lecture.wait { $0.world.nodes[4].peer.raft.log.applied >= 40 }
         }
     }

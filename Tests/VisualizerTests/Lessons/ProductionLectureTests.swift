@@ -105,8 +105,7 @@ struct ProductionLectureTests {
             lecture.expect("INVARIANT VIOLATED", false)
             lecture.type("aL")
             lecture.expect("INVARIANT VIOLATED: a read is stale")
-            expectToRead(
-                BigText.capitals("violation"), width < 120 ? .single : .double, lecture.model)
+            expectToRead(BigText.capitals("violation"), .single, lecture.model)
         }
     }
 

@@ -93,7 +93,8 @@ struct TourTests {
 
     @Test(
         "whatever is pressed, each claim is true, and the tour continues", .slow,
-        arguments: sample(4, of: 1...60))
+        // Seed 27 steps back only as far as the next leader, with the crash still in place.
+        arguments: Set(sample(4, of: 1...60)).union([27]).sorted())
     func randomKeys(seed: Int) throws {
         var (model, random) = (try model(), Random(seed: UInt64(seed)))
         let others: [String] = [

@@ -138,7 +138,7 @@ struct BallotGridTests {
                 let (table, buffer) = (try model.table, screen(of: model))
                 for hub in table.hubs {
                     guard let campaign = hub.campaign?.campaign else { continue }
-                    try check(campaign, in: hub.columns, table, buffer)
+                    try check(campaign, in: hub.columns, hasWires: hub.hasWires, table, buffer)
                     checked += 1
                 }
             }
@@ -147,7 +147,8 @@ struct BallotGridTests {
     }
 
     private func check(
-        _ campaign: Campaign, in columns: Range<Int>, _ table: NodeTableView, _ buffer: ScreenBuffer
+        _ campaign: Campaign, in columns: Range<Int>, hasWires: Bool, _ table: NodeTableView,
+        _ buffer: ScreenBuffer
     ) throws {
         let votes = campaign.votes.granted
         for (node, _) in table.layout.nodes {
@@ -161,6 +162,8 @@ struct BallotGridTests {
                 continue
             }
             #expect(cell.contains("■") == votes.contains(node), "\(buffer.text)")
+            // The column of an earlier campaign has only its answers.
+            guard hasWires else { continue }
             if campaign[node].stage == .request(.inFlight) { #expect(cell.contains("◄")) }
             if campaign[node].stage == .reply(.inFlight) { #expect(cell.contains("►")) }
         }

@@ -141,6 +141,8 @@ private struct GridReader {
             guard x >= axis.start, x < axis.end, buffer[x, y].style == .textDim,
                 let first = Int(match.1)
             else { continue }
+            // As in "+11 campaigns", which may have no room elsewhere.
+            if row[..<match.range.lowerBound].last == "+" { continue }
             let indices = first...(match.2.flatMap { Int($0) } ?? first)
             // Some folds name only their last index.
             let isEnd: Bool = row[..<match.range.lowerBound].last == model.glyphs.ellipsis

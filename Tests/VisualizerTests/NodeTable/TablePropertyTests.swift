@@ -24,7 +24,7 @@ struct TablePropertyTests {
         let options: String = ["", "rules=tinykv", "prevote=on", "rules=paper", "loss=10%"][
             seed % 5]
         var story = TableStory(seed: seed, nodes: nodes, options: options, size: Self.sizes[0])
-        var drawnCount = 0
+        var (drawnCount, inFlight) = (0, 0)
         for turn in 0..<Self.turns {
             story.advance()
             for size in Self.sizes {
@@ -33,9 +33,11 @@ struct TablePropertyTests {
                 if turn % 4 == 1 { model.selectedNode = NodeID(1 + turn % nodes) }
                 if turn % 5 == 2 { model.glyphs = .ascii }
                 drawnCount += try checkMessages(in: model, story.script, clicking: turn)
+                inFlight += model.world.network.flights.count
             }
         }
-        #expect(drawnCount > Self.turns)
+        // A few stories have hardly any messages.
+        #expect(drawnCount > min(Self.turns, inFlight / 2))
     }
 
     /// - Parameter turn: chooses the message to click, because a click draws the table again.

@@ -29,8 +29,16 @@ package struct ScriptPage: Hashable, Sendable {
 
     package var view: ShownView? { captions.last?.view }
 
+    /// The lines that decide its picture. The last page also has the lines after its end, but these
+    /// don't change what the author of a recorded caption saw.
+    package var picturedLines: ArraySlice<Narrated> {
+        let end: Int? = lines.lastIndex { $0.narration.isCaption || $0.narration.isWait }
+        guard view != nil, let end else { return lines }
+        return lines[...end]
+    }
+
     package var focus: PageFocus? {
-        let last: Narrated? = lines.last { $0.narration.focus != nil }
+        let last: Narrated? = picturedLines.last { $0.narration.focus != nil }
         // A typed focus leaves the screen when the cluster moves, so its author no longer saw it.
         return view != nil && last?.place != place ? nil : last?.narration.focus
     }

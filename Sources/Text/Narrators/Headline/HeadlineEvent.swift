@@ -103,7 +103,8 @@ package struct HeadlineEvent: Sendable {
                     || !holders.contains { world.lacks(entry, at: $0) })
         case .fact(.leader(.proposalDropped(let reason, let term))):
             raft.term == term && (reason != .transferring || raft.transferee != .none)
-                && (![.noLeader, .campaigning].contains(reason) || raft.leader == .none)
+                && (reason != .noLeader || raft.leader == .none)
+                && (reason != .campaigning || [.candidate, .preCandidate].contains(raft.role))
         case .fact(.membership(.configurationAdopted(_, _, _, _, let version))):
             version == world.newestConfiguration.version
         case .fact(.membership(.changeRefused(_, let reason, let pending, _))):

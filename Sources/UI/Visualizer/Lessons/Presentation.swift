@@ -186,7 +186,9 @@ struct Presentation: Sendable {
                 if index == page.items.lowerBound { cues += [.leavePage] + page.viewCues }
                 let item: Narrated = script.items[index]
                 if let view = item.view { cues.append(.show(view)) }
-                if case .look(let target) = item.narration, item.narration.focus == nil {
+                if case .look(let target) = item.narration, item.narration.focus == nil,
+                    page.picturedLines.indices.contains(index)
+                {
                     cues.append(.look(target))
                 }
             }
