@@ -35,7 +35,7 @@ struct PredictionTests {
     private static let reports = [
         "fact.preVoteGranted", "fact.preVoteGrantedAlike", "fact.preVoteRefused", "why.wouldVote",
         "ballot.would", "ballot.wouldVoteFor", "wire.wouldVoteFor",
-        "headline.wouldDeny", "fact.role.voteLost", "why.cannotWinAnyMore",
+        "fact.role.voteLost", "why.cannotWinAnyMore",
         "headline.news.cannotWin", "members.refused.noVoterLeft",
     ]
 

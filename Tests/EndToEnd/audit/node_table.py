@@ -21,7 +21,7 @@ NAME = re.compile(
 )
 TIMER = r"(?: +[\d.]+ ?(?:ms|s|ticks?))?"
 VOTE = r"(?: +(?:voted (?P<vote>\S+)|no vote))?"
-SHORT_INDEXES = r"(?: +c(?P<commit>[\d?]+) a(?P<applied>[\d?]+)\*?)?"
+SHORT_INDEXES = r"(?P<short> +c(?P<commit>[\d?]+) a(?P<applied>[\d?]+)\*?)?"
 DATA = rf"(?: +(?P<data>data: {WORDS.pattern}))?"
 ONE_LINE_CARD = re.compile(rf" +t(?P<term>[\d?]+){VOTE}{TIMER}{SHORT_INDEXES}{DATA}")
 FIRST_LINE = re.compile(rf"{TIMER}(?: +(?P<commit>[\d?]+) +(?P<applied>[\d?]+)\*?(?!\S))?")
@@ -33,16 +33,18 @@ TABLE_END = re.compile(r"[─═] ?▸?[A-Z]|  Time ")
 BAND = re.compile(r"╍.*PARTITION")
 SIDE = re.compile(r"[▲▼] ([\w,:-]+(?: [\w,:-]+)*)")
 CAMPAIGN = re.compile(
-    r"(?P<pre>(?:\d+ )?PreVotes? (?:for )?)?(?:terms? |t)(?:\d+–)?(?P<term>\d+): "
+    r"(?P<pre>(?:\d+ )?PreVotes? (?:for )?)?(?:terms? |t)(?:\d+–)?(?P<term>\d+)"
     # The next title may follow after a single blank.
-    r"[\w?,]+(?: (?!(?:terms? |t)[\d–]+:|(?:\d+ )?PreVote)[\w?,]+)*"
+    r"(?:: [\w?,]+(?: (?!(?:terms? |t)[\d–]+:|(?:\d+ )?PreVote)[\w?,]+)*"
+    # Only a pre-vote's title can be as short as "PreVote t5".
+    r"|(?(pre)\b|(?!)))"
 )
 
 RANGE = re.compile(r"(?<![\w+])(\d+)(?:–(\d+))?(?!\w)")
 TERM_LABEL = r"(?P<label>…?(?:term |t)(?:\d+–)?(?P<term>[\d?]+)|…)(?P<mark>!)?"
-FULL_CELL = re.compile(
-    rf"(?P<side>[▐│╎┃╭┏\[(])[ ─╌━]*{TERM_LABEL}(?P<command> [^{DRAWING}\])]*)?[ ─╌━]*[▌│╎┃╮┓\])]"
-)
+# In a snapshot's frame, a count of chunks such as "5/12" can follow a narrow cell.
+COMMAND = rf"(?P<command> (?!\d+/\d)[^{DRAWING}\])]*)"
+FULL_CELL = re.compile(rf"(?P<side>[▐│╎┃╭┏\[(])[ ─╌━]*{TERM_LABEL}{COMMAND}?[ ─╌━]*[▌│╎┃╮┓\])]")
 NARROW_CELL = re.compile(rf"(?P<side>[ │╎!]) ??{TERM_LABEL}(?![\w:?])")
 # A "?" stands for entries that a node has not reported.
 BLANKS = re.compile(r"[ ?]*")
@@ -98,6 +100,8 @@ class NodeRow:
     commit: int | None
     applied: int | None
     data: str | None
+    # Beside long logs, a card abbreviates its indexes, and may omit its vote and its data.
+    is_abbreviated: bool
     # The texts in the place of the compacted entries, such as "compacted, t1" and "1–11".
     compacted: list[str]
     cells: list[Cell]
@@ -229,6 +233,7 @@ def _read_row(card: _Card, lines: list[str], first: int, start: int, heading: st
         commit=_number(values.get("commit")),
         applied=_number(values.get("applied")),
         data=values.get("data"),
+        is_abbreviated="short" in values,
         compacted=log.compacted,
         cells=log.cells,
         snapshot=[phrase.text for phrase in snapshot],

@@ -149,11 +149,13 @@ def _card(row: NodeRow, node: Node, truth: Truth) -> Iterator[Finding]:
         yield Comparison("follows", row.role, f"follows n{node.leader}", id)
     if id in truth.now.running:
         shown = (row.term, row.vote, row.commit)
-        true = (node.term, f"n{node.vote}" if node.vote else None, node.commit)
+        omits_vote = row.is_abbreviated and row.vote is None
+        true = (node.term, f"n{node.vote}" if node.vote and not omits_vote else None, node.commit)
         yield Comparison("state", shown, true, id)
         yield Comparison("applied", row.applied, node.applied, id)
         yield Comparison("stale", "stale" in row.role, id in truth.deposed, id)
-    yield Label(row.data or "data: empty", id)
+    if row.data or not row.is_abbreviated:
+        yield Label(row.data or "data: empty", id)
 
 
 def _log(row: NodeRow, node: Node, truth: Truth) -> Iterator[Comparison]:
@@ -357,7 +359,7 @@ def _notes(shown: Record, node: Node, truth: Truth) -> Iterator[Finding]:
 
 def _chunks(card: Record, progress: list[int], id: int, truth: Truth) -> Iterator[Comparison]:
     sender = re.search(r"from n(\d+)", card["text"])
-    transfer = truth.incoming_transfer(id, sender and int(sender[1]))
+    transfer = truth.incoming_transfer(id, sender and int(sender[1])) or truth.orphaned_transfer(id)
     true = transfer and [truth.chunks_received(transfer), transfer["chunks"]]
     yield Comparison("chunks", progress, true, id)
     yield Comparison("percent", card["percent"], 100 * progress[0] // progress[1], id)

@@ -124,6 +124,13 @@ def count_an_entry_of_an_older_term(player: Player) -> None:
     player.picture()
 
 
+def count_an_entry_that_an_earlier_leader_committed(player: Player) -> None:
+    _elect(player)
+    _do(player, "propose n1 put k1 1", "run until n1.commit == 2", "crash n1")
+    _do(player, "campaign n2", "run until leader")
+    player.picture()
+
+
 def count_in_joint_consensus(player: Player) -> None:
     _elect(player, "etcd")
     _do(player, "add n4", "add n5", "change n1 v4 v5", "run until n1.commit == 2", "run 3ms")
@@ -408,6 +415,7 @@ SCENES = {
         *("band.majority", "band.noMajority", "band.tooFewRunning", "card.forgottenCommit"),
     },
     count_an_entry_of_an_older_term: {"tally.olderTerm"},
+    count_an_entry_that_an_earlier_leader_committed: {"tally.olderTermUnproven"},
     count_in_joint_consensus: {"tally.joint", "tally.needsBoth", "band.oldOnly", "band.newOnly"},
     count_a_wiped_copy: {"wire.counted"},
     pass_a_pre_vote: {"tally.passed"},

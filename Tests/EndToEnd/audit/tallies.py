@@ -30,7 +30,9 @@ class TallyReader:
         self.verdicts = reader(
             r"tally\.(needs|needsBoth|majority|won|passed|ended|cannotWin|committed)"
         )
-        self.notes = reader(r"tally\.(committedUpTo|unaware|olderTerm)|wire\.(holds|counted)")
+        self.notes = reader(
+            r"tally\.(committedUpTo|unaware|olderTerm|olderTermUnproven)|wire\.(holds|counted)"
+        )
         self.headings = reader(r"card\.forgottenCommit")
         self.sides = reader(r"band\.(majority|noMajority|tooFewRunning|oldOnly|newOnly)")
 

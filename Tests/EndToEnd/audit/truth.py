@@ -273,6 +273,13 @@ class Truth:
 
         return max(matching(self.transfers, to=id), key=rank, default=None)
 
+    def orphaned_transfer(self, id: int) -> Record | None:
+        """The latest transfer to a node, if its chunks still arrive although its sender crashed."""
+        start = self.latest("transferStarted", to=id)
+        if start and self.since(start, "crashed", node=start["node"]) and self.messages_of(start):
+            return start
+        return None
+
     def _has_ended(self, start: Record) -> bool:
         ends = [
             *self.past("transferDone", transfer=start["transfer"]),

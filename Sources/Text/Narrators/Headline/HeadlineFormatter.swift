@@ -276,10 +276,10 @@ package struct HeadlineFormatter: Localizing {
         case .fact(
             .election(
                 .voteRefused(
-                    let theirs, let ours, _, let candidate, let other, let reason, let isPreVote))):
+                    let theirs, let ours, _, let candidate, let other, let reason, _))):
+            // It refuses a real vote: the answer to a pre-vote is never a stop.
             let isOwn = reason == .knowsLeader && other == event.node
             return [
-                ("denies", say(isPreVote ? "headline.wouldDeny" : "headline.denies")),
                 ("votedFor", isOwn ? say("headline.it") : l10n.name(other, by: event.node)),
                 ("logs", EventNarrator(l10n).logComparison(of: theirs, at: candidate, with: ours)),
             ]

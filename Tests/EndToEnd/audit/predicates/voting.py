@@ -37,10 +37,9 @@ def vote_is_counted(s: Sentence, truth: Truth) -> bool:
     return s["voter"] in _counted(s["node"], truth)
 
 
-@claim("headline.denies", "headline.wouldDeny")
-def would_refuse_only_in_a_pre_vote(s: Sentence, truth: Truth) -> bool:
-    refusals = narrated(s.context(*REASONS), truth)
-    return any(refusal["preVote"] == (s.key == "headline.wouldDeny") for refusal in refusals)
+@claim("headline.news.logBehind", "headline.news.votedAlready", "headline.news.knowsLeader")
+def refuses_a_real_vote(s: Sentence, truth: Truth) -> bool:
+    return any(not refusal["preVote"] for refusal in narrated(s, truth))
 
 
 @claim("headline.news.logBehind")
