@@ -247,6 +247,21 @@ def test_compaction_alone_is_not_called_a_snapshot(page, program, module_folder)
     assert "snapshot" not in page.run(labels) + page.text("#said")
 
 
+def test_player_shows_a_snapshot_in_flight_with_its_nodes(page, program, module_folder):
+    file = module_folder / "transfer.html"
+    lines = [
+        *("raftarium 1", "cluster nodes=3 seed=7 chunk=1KiB", "campaign n1", "run 60ms"),
+        *("crash n3", "propose n1 put k @9KiB", "propose n1 put y 2", "run 60ms", "compact n1 3"),
+        *("run 40ms", "restart n3", "run until transfers == 1", "run 16ms"),
+    ]
+    program.output("export", "-", "--html", file, input="\n".join(lines))
+    page.open(f"file://{file}{PLAYER}")
+    shown = "[...document.querySelectorAll('#nodes, #log, #board')].map(e => e.textContent).join()"
+    assert "chunk" not in page.run(shown)
+    page.press("End")
+    page.until(f"{shown}.includes('chunk')")
+
+
 def test_log_grid_shows_the_stale_leaders_conflict(page):
     page.visit("#mark=healed")
     logs = page.run(
