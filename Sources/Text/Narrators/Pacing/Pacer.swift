@@ -116,7 +116,7 @@ package struct Pacer: Sendable {
     private mutating func read(_ move: [Event], in history: History) -> Bool {
         let rules: RuleSet = finder.rules
         guard move.contains(where: { $0.endsGap(under: rules) }) else { return false }
-        let isNew: Bool = !history.isVoteTooLate(in: move) && finder.read(move) == .new
+        let isNew: Bool = findMainEvent(in: move, of: history)
         if isNew || move.contains(where: { $0.isActivity(under: rules) }) {
             lastActivity = move[0].time
         }
@@ -125,6 +125,16 @@ package struct Pacer: Sendable {
         readingTimeLeft = Stretch.readingTime
         hasSettled = false
         return true
+    }
+
+    /// - Returns: whether the move has a new main event.
+    private mutating func findMainEvent(in move: [Event], of history: History) -> Bool {
+        var advanced: MainEventFinder = finder
+        let finding: MainEventFinder.Finding = advanced.read(move)
+        // Judging a vote takes a look ahead, and a large election has many that nobody tells.
+        if finding != .nothing, history.isVoteTooLate(in: move) { return false }
+        finder = advanced
+        return finding == .new
     }
 
     /// Whether the brief news in the usual headline has expired.
