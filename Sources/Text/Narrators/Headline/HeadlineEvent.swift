@@ -102,9 +102,7 @@ package struct HeadlineEvent: Sendable {
                 && (world.fate(of: entry) != .undecided
                     || !holders.contains { world.lacks(entry, at: $0) })
         case .fact(.leader(.proposalDropped(let reason, let term))):
-            raft.term == term && (reason != .transferring || raft.transferee != .none)
-                && (reason != .noLeader || raft.leader == .none)
-                && (reason != .campaigning || [.candidate, .preCandidate].contains(raft.role))
+            raft.term == term && stillApplies(reason, to: raft)
         case .fact(.membership(.configurationAdopted(_, _, _, _, let version))):
             version == world.newestConfiguration.version
         case .fact(.membership(.changeRefused(_, let reason, let pending, _))):
@@ -117,6 +115,15 @@ package struct HeadlineEvent: Sendable {
         case .fact(.read(.postponed(_, _, let term))):
             world.leads(raft.id, in: term) && !raft.postponedReads.isEmpty
         default: true
+        }
+    }
+
+    private func stillApplies(_ refusal: ProposalRefusal, to raft: Raft) -> Bool {
+        switch refusal {
+        case .transferring: raft.transferee != .none
+        case .noLeader: raft.leader == .none
+        case .campaigning: raft.role == .candidate || raft.role == .preCandidate
+        case .notForwarding, .notMember, .empty, .compaction, .removesItself, .otherEpoch: true
         }
     }
 
