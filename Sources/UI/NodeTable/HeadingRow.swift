@@ -85,7 +85,8 @@ struct HeadingRow: Localizing {
                 if canvas.place([form], in: area, rows: [y], near: end, .dim) != nil { return }
             }
         }
-        canvas.place(Array(forms.suffix(1)), in: row, rows: [y], near: end, .dim)
+        // A title has another color, so it is a safer neighbor than the last index.
+        canvas.place(Array(forms.suffix(1)), in: row, rows: [y], near: Canvas.rightEnd, .dim)
     }
 
     /// Next to an index or a title, a note would be read together with that.

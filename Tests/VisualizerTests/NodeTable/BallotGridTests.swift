@@ -169,6 +169,15 @@ struct BallotGridTests {
         }
     }
 
+    @Test("a note on hidden campaigns that has no room beside the logs keeps off the last index")
+    func noteAmongIndexes() {
+        let script: String =
+            "cluster nodes=7 seed=3; run 600ms; propose leader put x 1; run 100ms; crash leader;"
+            + "run 20ms; timers align; run 321ms"
+        let text: String = screen(of: model(script, width: 80, height: 24)).text
+        #expect(text.contains(/entry 1 +2 {3,}\+6 campaigns/), "\(text)")
+    }
+
     @Test("three rivals at 80x24 have a column each, and each refusal keeps its reason")
     func threeRivals() throws {
         var model = model(
