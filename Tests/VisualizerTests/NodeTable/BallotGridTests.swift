@@ -169,7 +169,7 @@ struct BallotGridTests {
         }
     }
 
-    @Test("a note on hidden campaigns that has no room beside the logs keeps off the last index")
+    @Test("with little room, the note on hidden campaigns stays clear of the last index")
     func noteAmongIndexes() {
         let script: String =
             "cluster nodes=7 seed=3; run 600ms; propose leader put x 1; run 100ms; crash leader;"

@@ -77,6 +77,17 @@ struct MeaningTests {
         #expect(headline.more == "none of them has a majority yet")
     }
 
+    @Test("a node that has rejected a command is called campaigning only until it gives up")
+    func rejectionByCandidate() throws {
+        let script: String =
+            "cluster nodes=3 seed=7\ncampaign n1\ncampaign n2\ncampaign n3\nrun 11ms\n"
+            + "propose n1 put x 1"
+        #expect(try Stepper(script).model.headline.more.contains("it is campaigning"))
+        let later: Model = try Stepper(script + "\nrun 20ms").model
+        #expect(later.world.state(of: NodeID(1)).role == .follower)
+        #expect(!later.headline.more.contains("campaigning"))
+    }
+
     @Test("under a headline that tells the state, w says which event it explains")
     func whyOfState() throws {
         var user = try Stepper("cluster nodes=3 seed=7\ncampaign n1\nrun 1s")

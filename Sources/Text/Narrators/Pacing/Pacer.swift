@@ -131,7 +131,7 @@ package struct Pacer: Sendable {
     private mutating func findMainEvent(in move: [Event], of history: History) -> Bool {
         var advanced: MainEventFinder = finder
         let finding: MainEventFinder.Finding = advanced.read(move)
-        // Judging a vote takes a look ahead, and a large election has many that nobody tells.
+        // Looking ahead is costly, so it is done only for a vote that playback would announce.
         if finding != .nothing, history.isVoteTooLate(in: move) { return false }
         finder = advanced
         return finding == .new
