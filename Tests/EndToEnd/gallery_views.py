@@ -74,7 +74,7 @@ def record_attached(program: Program, commands: Path, folder: Path) -> Path:
 
 
 def screen(program: Program, script: Path) -> list[str]:
-    """The headline, the status line, the nodes, the timeline, and the end of History."""
+    """The headline, the nodes, the timeline, the status line, and the end of History."""
     rows = program.output("export", script, "--frame", "-", "--size", "130x50").splitlines()
     table = read_table("\n".join(rows))
     nodes = []
@@ -84,8 +84,9 @@ def screen(program: Program, script: Path) -> list[str]:
         nodes += map(node_line, side.rows)
     above, below = rows[: table.lines.start], rows[table.lines.stop :]
     lanes = [row for row in below if re.match(r"  n\d+ ", row)]
-    status = [row for row in below if row.startswith("─ History")]
-    history = [row for row in below if "▌" in row][-HISTORY_ROWS:]
+    heading = next(y for y, row in enumerate(below) if row.startswith("  History"))
+    status = [row for row in below[:heading] if row not in lanes and not row.startswith("  Time")]
+    history = [row for row in below if re.match(r" +\d+\.\d+s ", row)][-HISTORY_ROWS:]
     return [FRAME_CHARACTERS.sub(" ", row) for row in above + nodes + lanes + status + history]
 
 

@@ -302,7 +302,7 @@ class Pane:
     def play_until(self, pattern, seconds=20):
         """Starts the clock of a new cluster, and waits for the pattern."""
         __tracebackhide__ = True
-        self.until("PAUSED", seconds)
+        self.until(r"paused \d", seconds)
         self.press("Space")
         self.until(pattern, seconds)
 

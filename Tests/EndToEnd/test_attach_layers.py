@@ -55,7 +55,7 @@ def test_the_user_chooses_which_of_two_failures_to_open(program, checkout, folde
         pane.until("Type 1 to 2", seconds=300)
         pane.until("Failure 1, with the raft package alone: .* voted twice")
         pane.enter("2")
-        pane.until("PAUSED|RULE VIOLATED", seconds=60)
+        pane.until(r"paused \d|RULE VIOLATED", seconds=60)
         pane.until("scan")
 
 

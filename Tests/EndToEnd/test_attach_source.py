@@ -59,7 +59,7 @@ def test_an_exported_page_has_the_source(program, stall, folder):
 def test_trouble_with_the_editor_is_reported(program, search_path, folder, editor, message):  # noqa: F811
     with Pane(80, 24, folder) as pane:
         pane.run(quoted("env", f"PATH={search_path}", f"VISUAL={editor}", program, "attach", LAB))
-        pane.until("PAUSED", seconds=600)
+        pane.until(r"paused \d", seconds=600)
         pane.press("Escape", "#")
         pane.until("goroutine", seconds=60)
         pane.press("C-e")

@@ -55,7 +55,7 @@ def test_resume_continues_a_recording_that_the_user_named(program: Program, fold
     program.output("--linear", input=":crash n2\n", XDG_STATE_HOME=folder)
     with Pane(100, 30, folder) as pane:
         pane.run(quoted(program, "--record", folder / "mine.raft"))
-        pane.until("PAUSED")
+        pane.until(r"paused \d")
         pane.press("s", "q")
         pane.until("To export it")
         pane.run(quoted(program, "resume"))

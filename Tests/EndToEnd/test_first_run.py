@@ -73,7 +73,7 @@ def test_ten_commands_compact_the_log_also_on_a_later_start(program, folder):
         pane.press("q")
         pane.until("exit=0")
         pane.run(quoted(program, "--seed", "7"))
-        pane.until("PAUSED")
+        pane.until(r"paused \d")
         pane.enter(":run 1s")
         pane.press("P")
         pane.enter(":run 2s")

@@ -97,7 +97,7 @@ def test_the_real_tables_are_true(false_keys: FalseKeys) -> None:
 @pytest.mark.parametrize(
     ("old", "new", "key"),
     [
-        ("majority: 3 of 5", "majority: 2 of 5", "frame-majority"),
+        (" new voters", " new voters, 1 of 1", "frame-majority"),
         ("n4 candidate", "n4 follower ", "frame-role"),
         ("stale LEADER", "LEADER      ", "frame-stale"),
         ("follows n1", "follows n3", "frame-follows"),

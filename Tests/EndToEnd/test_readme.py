@@ -51,14 +51,14 @@ def test_teach(pane: Pane, command: str) -> None:
 
 def test_debug_an_election(pane: Pane) -> None:
     pane.run(*commands("Debug an election"))
-    pane.until("PAUSED")
+    pane.until(r"paused \d")
     follow(pane, "Debug an election")
     assert "what-if-1" in pane.screen()
 
 
 def test_record_a_walkthrough(pane: Pane, folder: Path) -> None:
     pane.run(*commands("Debug an election"))
-    pane.until("PAUSED")
+    pane.until(r"paused \d")
     follow(pane, "Record a walkthrough")
     pane.until("exit=0")
     pane.run(*commands("Record a walkthrough"))

@@ -27,7 +27,7 @@ def pane(program: Program, folder: Path) -> Iterator[Pane]:
     """Three nodes with manual timeouts, which n1 leads."""
     with Pane(100, 36, folder) as pane:
         pane.run(f"{quoted(program)} --nodes 3 --seed 7")
-        pane.until("PAUSED")
+        pane.until(r"paused \d")
         press(pane, "a", "1", "T", "e", ":run 60ms")
         pane.until("n1 LEADER")
         yield pane

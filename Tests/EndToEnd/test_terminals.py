@@ -227,7 +227,7 @@ def test_screen_after_sixty_resizes_equals_a_fresh_start(app):
         resized.resize(120, 40)
         resized.until("LEADER")
         resized.press("Space")
-        resized.until("PAUSED")
+        resized.until(r"paused \d")
         # Step to the next event, so that both clocks show the time of an event.
         paused_step = current_step(resized)
         resized.enter(":step 1")
@@ -235,7 +235,7 @@ def test_screen_after_sixty_resizes_equals_a_fresh_start(app):
         step = current_step(resized)
 
         fresh.run(watch)
-        fresh.until("PAUSED")
+        fresh.until(r"paused \d")
         fresh.enter(f":step {step - current_step(fresh)}")
         wait_for(lambda: current_step(fresh) == step, f"it never reaches step {step}")
 

@@ -18,7 +18,7 @@ def test_the_tutorial_shows_what_it_quotes(program, folder):
     assert len(rows) == TUTORIAL.count('` | "') > 20
     with Pane(100, 36, folder) as pane:
         pane.run(f"{quoted(program)} {arguments}")
-        pane.until("PAUSED")
+        pane.until(r"paused \d")
         for keys, text in rows:
             for key in re.findall(r"`(.*?)`", keys):
                 if key.startswith(":"):

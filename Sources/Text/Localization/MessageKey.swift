@@ -156,7 +156,7 @@ package struct MessageKey: Hashable, Sendable, ExpressibleByStringLiteral, Custo
             "hasVotes", "heartbeat", "heartbeatIn", "held", "lacks", "loads", "logEnds",
             "makesSnapshot", "manyLead", "mayRead", "more", "myVote", "noVote", "notOnDisk",
             "notWritten", "preVote", "read", "ready", "snapshot", "stillLeader", "timeoutNow",
-            "transferLeader", "truncated", "upTo", "vote", "largerFont",
+            "transferLeader", "truncated", "upTo", "vote", "largerFont", "next",
         ],
         "rows.sign": [
             "asks", "boxes", "candidate", "changed", "commit", "conflict", "down", "empty",
@@ -168,7 +168,7 @@ package struct MessageKey: Hashable, Sendable, ExpressibleByStringLiteral, Custo
             "notNow", "nowBelowIsWhat",
             "acked", "applied", "branch", "copies", "engine", "follow", "leader", "leaderOfTerm",
             "leaders", "noLeader", "nodesUpQuorum", "nothingButTimersAnd", "step", "step2",
-            "stepTime", "tabGoesToThe",
+            "stepTime", "tabGoesToThe", "explainsRow",
         ],
         "snapshot.label": ["generated", "generating", "intoData"],
         "snapshots": [
@@ -184,6 +184,7 @@ package struct MessageKey: Hashable, Sendable, ExpressibleByStringLiteral, Custo
             "autoSpeed", "back", "branch", "command", "commitOf", "detail", "election", "filter",
             "find", "help", "invariantsOk", "more", "pane", "play", "quit", "running", "safe",
             "sceneAgain", "step2", "stopBefore", "whatFollows", "why", "zoom", "newHere",
+            "paused", "logLength",
         ],
         "story": ["entryIsInThe", "entryIsTruncated", "theLeaderHasIn"],
         "theme": ["missing"],

@@ -21,7 +21,7 @@ from .session import Session
 from .truth import Truth
 
 COLUMNS, ROWS = 80, 24
-CLOCK = re.compile(r"^─ History .* (\d+\.\d+)s$", re.M)
+CLOCK = re.compile(r"(?:^| +)(?:paused )?(\d+\.\d+)s$")
 # The only second line while a cluster plays.
 OBSTACLE = re.compile(r"(only|too few|no voter) .*running.*|[^;]* cannot hear back from a majority")
 # The templates of History's rows, and playback's own.
@@ -82,5 +82,5 @@ def _frames(program: Program, script: str) -> Iterator[tuple[int, str]]:
         lines = ["".join(row[x].data for x in range(COLUMNS)).strip() for row in rows]
         first, second = lines[:2]
         is_paused = bool(second) and not OBSTACLE.fullmatch(second)
-        if clock := CLOCK.search("\n".join(lines)):
-            yield round(float(clock[1]) * 1000), "" if is_paused else first
+        if clock := CLOCK.search(first):
+            yield round(float(clock[1]) * 1000), "" if is_paused else first[: clock.start()]

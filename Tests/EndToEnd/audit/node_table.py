@@ -29,7 +29,8 @@ SECOND_LINE = re.compile(rf" {{2,3}}(?:term |t)(?P<term>[\d?]+){VOTE}{SHORT_INDE
 THIRD_LINE = re.compile(VOTE)
 
 INDEX_HEADINGS = re.compile(r"commit(?:ted)? +applied")
-TABLE_END = re.compile(r"[─═] ?▸?[A-Z]|  Time ")
+# A pane's title, the timeline's lanes, or its single row, which starts before the first leader.
+TABLE_END = re.compile(r" ?[─═] ?▸?[A-Z]| {1,2}(Time|History) | {1,2}(─|╍+━|━ )")
 BAND = re.compile(r"╍.*PARTITION")
 SIDE = re.compile(r"[▲▼] ([\w,:-]+(?: [\w,:-]+)*)")
 CAMPAIGN = re.compile(

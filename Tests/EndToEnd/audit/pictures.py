@@ -19,7 +19,8 @@ from .tallies import TALLY, TallyReader, boxes_and_numbers, campaign_above, camp
 from .truth import Truth
 
 FRAMES_PER_SESSION = 2
-MAJORITY = re.compile(r"^─ History .*?(?:majority|joint consensus): ([^─·]*)", re.M)
+# The status line names the majorities of a joint configuration. Tallies show any other.
+MAJORITY = re.compile(r"(?:majorities|joint consensus): (\d+ of \d+ old[^·\n]*)")
 # What the table adds to a snapshot's label, and the chunks that it counts there.
 SNAPSHOT_SUFFIX = re.compile(
     r", to replace this log$|(?<=chunks) received$|: (?P<chunks>\d+/\d+)$|(?<=for n\d): .*"
@@ -117,7 +118,8 @@ def _frames(
 
 def _frame(frame: str, truth: Truth, reader: TallyReader) -> Iterator[Finding]:
     majority = MAJORITY.search(frame)
-    yield Comparison("majority", majority and counts(majority[1]), _majority_sizes(truth))
+    if majority or len(truth.configuration.halves) > 1:
+        yield Comparison("majority", majority and counts(majority[1]), _majority_sizes(truth))
     table = read_table(frame)
     yield Comparison("sides", [{row.id for row in side.rows} for side in table.sides], truth.sides)
     for side in table.sides:

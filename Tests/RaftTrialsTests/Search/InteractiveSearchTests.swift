@@ -88,7 +88,7 @@ struct InteractiveSearchTests {
         model.pin(.rows)
         var buffer = ScreenBuffer(size: Size(width: 80, height: 2), glyphs: model.glyphs)
         HeadlineView(model: model).render(in: buffer.bounds, on: &buffer)
-        #expect(PauseBadge(model: model).width(model.glyphs) > 0)
+        #expect(!model.playback.isPlaying)
         #expect(buffer.text.contains("Done."))
     }
 }

@@ -78,7 +78,7 @@ struct PaperLessonTests: LessonPaging {
                     return model.world.nodes.map { table.point(of: $0.id)?.y }
                         + [
                             table.axis?.start,
-                            (layout.rect(of: .time) ?? layout.rect(of: .history)).flatMap {
+                            layout.rect(of: .history).flatMap {
                                 arrangement == .hall ? nil : $0.y
                             },
                         ]

@@ -203,7 +203,7 @@ struct CauseCheckTests {
     func picture() throws {
         var model = try chain("crash n1; run 400ms; restart n1; run 100ms", from: "wins a")
         #expect(model.isSearching && model.history.isAtTip)
-        #expect(screen(of: model).text.hasPrefix(" n1 crashes"))
+        #expect(screen(of: model).text.hasPrefix("  n1 crashes"))
         #expect(!screen(of: model).text.contains("LEADER"))
         press("⎋", on: &model)
         #expect(!model.isSearching)

@@ -143,7 +143,7 @@ struct JumpHistoryTests {
         #expect(model.selection.sideOffset == side && model.selection.snapshotsOffset == 0)
     }
 
-    @Test("an automatic change of speed is not announced, and slow motion is shown", .slow)
+    @Test("an automatic change of speed is not announced", .slow)
     func speed() {
         var model = Model(size: Size(width: 120, height: 40))
         var told: [String] = []
@@ -156,14 +156,14 @@ struct JumpHistoryTests {
             model.clearNotice()
         }
         #expect(!told.contains { $0.contains("slower") })
-        #expect(screen(of: model).text.contains("slow motion"))
+        #expect(!screen(of: model).text.contains("slower"))
     }
 
     // MARK: The timeline
 
     @Test("going back keeps future events on the timeline")
     func ahead() throws {
-        var model = lived()
+        var model = lived(Size(width: 120, height: 50))
         let all = model.timeline.turningPoints.map(\.event)
         #expect(all.count { $0.kind.style == .roleLeader } == 2)
         press("gg", on: &model)
@@ -175,7 +175,7 @@ struct JumpHistoryTests {
 
     @Test("a new branch drops the old future from the timeline, and switching back restores it")
     func branches() {
-        var model = lived()
+        var model = lived(Size(width: 120, height: 50))
         let all = model.timeline.turningPoints.map(\.event)
         press("gg", on: &model)
         model.perform("run 10ms")

@@ -209,13 +209,10 @@ struct TimeTravelTests {
             var model = lived()
             model.handle(.resize(size))
             press("S", on: &model)
-            let paused = screen(of: model).text.split(
-                separator: "\n", omittingEmptySubsequences: false)
+            let paused: Int? = currentHistoryRow(of: model)?.y
             press(" ", on: &model)
-            let playing = screen(of: model).text.split(
-                separator: "\n", omittingEmptySubsequences: false)
-            let row = paused.firstIndex { $0.hasPrefix("► ") }
-            #expect(row != nil && row == playing.firstIndex { $0.hasPrefix("► ") })
+            #expect(paused != nil)
+            #expect(currentHistoryRow(of: model)?.y == paused)
         }
     }
 }

@@ -390,7 +390,7 @@ struct WhatIfTests {
         var model = recorded("crash n1\nrun 9ms\nmark \"here\"\nrun 400ms\nrestart n1")
         press("SS=", on: &model)
         let text = screen(of: model).text
-        for part in ["up to this step", "; edit", "► ◆ here"] { #expect(text.contains(part)) }
+        for part in ["up to this step", "; edit", "►◆ here"] { #expect(text.contains(part)) }
     }
 
     @Test("two cuts in one row are not called proposals")

@@ -32,7 +32,7 @@ struct AppTests {
         let app = run(Array(repeating: nil, count: 70))
         #expect(app.model.world.leader != nil)
         #expect(app.terminal.screen?.text.contains("LEADER") == true)
-        #expect(app.terminal.screen?.text.contains("majority") == true)
+        #expect(app.terminal.screen?.text.contains("leads term 1") == true)
     }
 
     @Test("the theme follows the terminal's background until the user chooses one")

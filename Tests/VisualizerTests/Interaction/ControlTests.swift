@@ -36,7 +36,7 @@ struct ControlTests {
     @Test("lost messages have a heading, also if none is in flight and the pane is full")
     func lostMessages() {
         let script = "campaign n1\nrun 60ms\nisolate n1\nrun 110ms"
-        var model = modelAfter(script, size: Size(width: 80, height: 24))
+        var model = modelAfter(script, size: Size(width: 80, height: 19))
         press("r", on: &model)
         #expect(model.world.network.flights.isEmpty)
         #expect(

@@ -37,10 +37,22 @@ struct KeyBarTests {
         }
     }
 
-    @Test("with room, it has the tick, the speed and the caption")
+    @Test("it has the partition and why, also after a crash", arguments: [80, 90, 100, 120, 200])
+    func mainKeys(width: Int) {
+        var model: Model = model(width: width)
+        for typed in ["", " ", " 3", "x"] {
+            press(typed, on: &model)
+            model.clearNotice()
+            #expect(["| partition", "w why"].allSatisfy(bar(of: model).contains), "\(typed)")
+        }
+        #expect(bar(of: model).contains("X restart"))
+    }
+
+    @Test("with room, it has the tick and names its node, and with more, the caption")
     func roomy() throws {
-        var model: Model = model(width: 120)
-        #expect([". tick", "<> speed"].allSatisfy(bar(of: model).contains))
+        let medium: String = bar(of: model(width: 120))
+        #expect([". tick", "<> speed", "p propose n1", "x crash n1"].allSatisfy(medium.contains))
+        var model: Model = model(width: 140)
         let x: Int = try #require(column(of: ":say caption", in: model))
         model.click(RootView(model).target(at: Point(x: x, y: 35)))
         #expect(model.input.prompt?.field.text == "say ")
@@ -48,11 +60,20 @@ struct KeyBarTests {
 
     @Test("the last places undo the faults, and name their node")
     func repairs() {
-        var model: Model = model(width: 80)
+        var model: Model = model(width: 100)
         press("x|23\n", on: &model)
         #expect(bar(of: model).trimmed.hasSuffix("H heal  X restart n1"))
         press("XH", on: &model)
         #expect(bar(of: model).trimmed.hasSuffix("q quit"))
+    }
+
+    @Test("in a narrow window, healing takes the place of the partition")
+    func narrowRepairs() {
+        var model: Model = model(width: 80)
+        let place: Int? = column(of: "| partition", in: model)
+        press("x|23\n", on: &model)
+        #expect(column(of: "H heal", in: model) == place)
+        #expect(bar(of: model).trimmed.hasSuffix("X restart"))
     }
 
     @Test("a key that doesn't apply is dimmed")

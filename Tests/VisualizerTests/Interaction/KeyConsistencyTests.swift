@@ -165,13 +165,13 @@ struct KeyConsistencyTests {
     @Test(
         "the screen says what keys act on, and how to get back",
         arguments: [
-            ("3", "History"), ("3", "esc deselect n3"), ("3", "? help"),
+            ("3", "n1 commits"), ("3", "esc clear"), ("3", "? help"),
             ("r", "esc close"),
             (":stop when leader == n2\n3", "stops when leader == n2"),
-            ("P", "log length 2, compaction limit 32"),
-            ("P..", "log length 11, compaction limit 32"),
+            ("P", "compaction limit 32"),
+            ("P..", "compaction limit 32"),
             ("py=2\n", "appends y=2"), ("pset y 2\n", "\"put\"?"),
-            ("rrrrrrr", "▸Clients"), ("rrrrrrrr", "─ History"),
+            ("rrrrrrr", "Request Clients"), ("rrrrrrrr", "n1 commits"),
             (":cut n2 -> n3\n", "the cut is one-way"), (":cut n2 n3\n", "in both directions"),
             (":propose n1 put \"c3 00000001\" \"x 3 24 y\"\n", "c3/1=c3#24"),
             ("?", "start an election"), ("?", "split vote"), ("?", "< >"), ("?", "Quit."),
@@ -188,7 +188,7 @@ struct KeyConsistencyTests {
         "the screen names a fault's effect and the key that repairs it",
         arguments: [
             ("isolate n1\npropose n1 put x 3\nrun 20ms", "client waits: x=3"),
-            ("isolate n1", "H heal"), ("crash n2", "X restart n2"),
+            ("isolate n1", "H heal"), ("crash n2", "X restart"),
             ("disk n2 full", "n2's disk runs out of space"),
             ("disk n2 latency=9ms", "n2's disk now writes at a different speed"),
         ])

@@ -7,16 +7,15 @@ import Testing
 @Suite("Rule sets on the screen")
 struct RuleSetScreenTests {
     @Test(
-        "the status line names the rules at 80x24, beside the speed and the majority",
+        "the status line names the rules at 80x24, at the timeline's end",
         arguments: RuleSet.allCases)
-    func statusLine(rules: RuleSet) {
+    func statusLine(rules: RuleSet) throws {
         var model = modelAfter("run until leader")
         model.handle(.resize(Size(width: 80, height: 24)))
         model.pin(.rows)
         press(":rules \(rules.rawValue)\n:run until leader\n", on: &model)
-        let line = screen(of: model).text.split(separator: "\n").first { $0.contains("majority:") }
-        #expect(line?.contains("\(rules.rawValue) rules") == (rules != .default))
-        #expect(line?.contains("slow motion") == true)
+        let line: String = screen(of: model).text(in: try #require(model.layout?.rect(of: .time)))
+        #expect(line.contains("\(rules.rawValue) rules"))
     }
 
     @Test(":rules NAME starts a cluster of the same size, and records both sessions")

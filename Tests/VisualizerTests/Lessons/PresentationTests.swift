@@ -16,10 +16,10 @@ struct PresentationTests {
         var model = try modelPresenting()
         #expect(said(model) == ["A crash"])
         #expect(!model.playback.isPlaying && !model.playback.isForecastShown)
-        #expect(screen(of: model).text.contains(" 5 pages\n"))
+        #expect(screen(of: model).text.contains(" 5 pages  0."))
         model.handle(.pageDown)
         #expect(said(model) == ["One leader."])
-        #expect(screen(of: model).text.contains(" page 1 of 5\n"))
+        #expect(screen(of: model).text.contains(" page 1 of 5  0."))
         let first = model.history.place
         model.handle(.pageDown)
         #expect(model.playback.isPlaying)
@@ -264,7 +264,8 @@ struct PresentationTests {
             #expect(screen(of: model).text.contains("paper rules"))
             press("s", on: &model)
             #expect(model.captions.first?.kind != .title)
-            #expect(screen(of: model).text.prefix(10).contains { $0.isLetter })
+            let captions: Rect = try #require(model.layout).captions
+            #expect(screen(of: model).text(in: captions).prefix(10).contains { $0.isLetter })
         }
     }
 

@@ -83,7 +83,7 @@ struct TourTests {
         model.clearNotice()
         let text: String = screen(of: model).text
         #expect(text.contains("Press [pgdn] to return to page 3") && text.contains("s step"))
-        #expect(text.contains("PAUSED") && !text.contains("page 3 of 14"))
+        #expect(text.contains("paused") && !text.contains("page 3 of 14"))
         #expect(text.contains("My own words") == keys.hasPrefix(":say"))
         model.handle(.pageDown)
         #expect(model.captions == captions)

@@ -26,8 +26,7 @@ struct TableAnimationTests {
         press("s", on: &model)
         let after = screen(of: model)
         let table = try #require(model.layout?.rect(of: .nodes))
-        let frames = try #require(TableAnimation(from: start, to: model)).frames(
-            on: before, legend: HeldLegend())
+        let frames = try #require(TableAnimation(from: start, to: model)).frames(on: before)
         let tables = ([before] + frames + [after]).map { $0.text(in: table) }
         #expect(tables.count == 4 && Set(tables).count == 4)
         #expect(

@@ -101,19 +101,20 @@ struct TableMarkTests {
     @Test("K shows the full legend, then hides it with the key hints, and then brings both back")
     func legend() throws {
         var model = modelWithLeader()
+        model.handle(.resize(Size(width: 120, height: 36)))
         let rows = try model.table.layout.nodes.map(\.band.rows)
         func text() -> String {
             model.clearNotice()
             return screen(of: model).text
         }
-        #expect(try model.heading.contains("■ committed") && !text().contains("port"))
+        #expect(text().contains("■ committed") && !text().contains("port"))
         press("K", on: &model)
         #expect(text().contains("■ committed") && text().contains("port"))
         #expect(try model.table.layout.nodes.map(\.band.rows) == rows)
         press("K", on: &model)
         #expect(!text().contains("■ committed") && !text().contains("space play"))
         press("K", on: &model)
-        #expect(try model.heading.contains("■ committed") && text().contains("space play"))
+        #expect(text().contains("■ committed") && text().contains("space play"))
     }
 
     @Test("what a focus does not name turns gray but keeps its fill, until the cursor moves")

@@ -105,7 +105,7 @@ struct TableTruthTests {
     func fullLegend(height: Int) {
         var model = model("cluster nodes=7; campaign n1; run 60ms", height: height)
         press("K", on: &model)
-        #expect(screen(of: model).text.contains("majority: 4 of 7"))
+        #expect(screen(of: model).text.contains("default rules"))
     }
 
     @Test("a wider window never shows much fewer commands", arguments: [80, 100, 109, 200])

@@ -148,23 +148,18 @@ struct PlaybackTests {
         #expect(viewer.model.playback.tempo.doublings == 0)
     }
 
-    @Test("the legend changes only with the headline, and pausing brings the second line back")
+    @Test("the legend holds still while playing, and pausing brings the second line back")
     func legendAndPause() throws {
         var viewer = try Viewer(Self.led + "propose leader put x 1")
-        var panes = PaneCache()
-        var frames: [(headline: Substring, legend: [String])] = []
+        viewer.model.handle(.resize(Size(width: 120, height: 36)))
+        var rows: Set<String> = []
         for _ in 0..<50 {
             viewer.watch(for: 3 * Viewer.frame)
-            var buffer = ScreenBuffer(size: viewer.model.size)
-            RootView(viewer.model).render(in: buffer.bounds, on: &buffer, keeping: &panes)
-            let heading: String = buffer.text(in: try #require(viewer.model.layout?.table).row(0))
-            let legend = [
-                "not known committed", "in memory", "in flight", "■ committed", "━ applied",
-            ]
-            frames.append((buffer.text.prefix(70), legend.filter { heading.contains($0) }))
+            let names: Rect = try #require(viewer.model.layout).viewNames
+            rows.insert(screen(of: viewer.model).text(in: names))
         }
-        let changes = zip(frames, frames.dropFirst()).filter { $0.legend != $1.legend }
-        #expect(!changes.isEmpty && changes.allSatisfy { $0.headline != $1.headline })
+        #expect(rows.count == 1)
+        #expect(rows.first?.contains("not known committed") == true)
         let place = viewer.model.history.exactPlace
         press(" ", on: &viewer.model)
         #expect(viewer.model.history.exactPlace == place)

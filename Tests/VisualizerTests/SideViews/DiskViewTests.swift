@@ -1,10 +1,10 @@
 import Narrators
-import TestSupport
-@testable import SideViews
 import RaftSim
 import TerminalUI
+import TestSupport
 import Testing
 
+@testable import SideViews
 @testable import Visualizer
 
 @Suite("The Disk view")
@@ -57,7 +57,7 @@ struct DiskViewTests {
         var model: Model = try StoreScene.model(script, showing: .disk)
         model.handle(.resize(Size(width: 80, height: 30)))
         expectOnScreen(
-            "survived put k10=1", "torn, lost put k11=1", "17 other batches: 8 survived, 9 lost",
+            "survived put k10=1", "torn, lost put k11=1", "19 other batches: 9 survived, 10 lost",
             in: model)
     }
 

@@ -95,13 +95,13 @@ struct ContestedElectionTests {
         case .fact(.election(.voteRefused(_, _, _, let candidate, _, _, _))):
             expected = ("\(candidate)", "\(node) refuses to vote for \(candidate)")
         case .fact(.election(.voteCounted(let voter, _, _, _, _, _))):
-            expected = ("\(node) counts \(voter)'s vote", "▌ \(voter) ")
+            expected = ("\(node) counts \(voter)'s vote", "s  \(voter) ")
         case .fact(.election(.roleChanged(let change))) where change.to == .leader:
             expected = ("\(node) leads term \(change.term)", "\(node) wins")
             let voters = model.l10n.names(countedVotes(in: model))
             #expect(model.headline.more == "it won with the votes of \(voters)", story)
         case .termLost(let term, _): expected = ("Nobody wins term \(term)", "can win term \(term)")
-        default: expected = ("\(node)", "▌ \(node) ")
+        default: expected = ("\(node)", "s  \(node) ")
         }
         #expect(user.headline.contains(expected.headline), story)
         #expect(user.markedRow.contains(expected.row), story)

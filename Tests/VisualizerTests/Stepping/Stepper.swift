@@ -31,10 +31,8 @@ struct Stepper {
         model.shownHeadline(model.l10n).text
     }
 
-    /// The row of History that has the pointer, as it is drawn.
-    var markedRow: String {
-        String(screen(of: model).text.split(separator: "\n").last { $0.hasPrefix("►") } ?? "")
-    }
+    /// The row of History that has the current event, as it is drawn.
+    var markedRow: String { currentHistoryRow(of: model)?.text ?? "" }
 
     /// - Returns: whether the cursor has moved.
     mutating func step(_ key: Character = "s") -> Bool {

@@ -40,7 +40,9 @@ struct SteppingTests {
     @Test("a repair, in the headline, in History and in its next row")
     func repair() throws {
         var user = try Stepper(Self.conflict(stale: 1, newer: 2))
-        let stops = user.stops { (headline: $0.headline, screen: screen(of: $0.model).text) }
+        let stops = user.stops {
+            (headline: $0.headline, row: $0.markedRow, screen: screen(of: $0.model).text)
+        }
         #expect(
             stops.map(\.headline) == [
                 "n3 asks n2: is your entry 3 from term 2?",
@@ -56,7 +58,7 @@ struct SteppingTests {
         ]
         for (number, stop) in stops.dropLast().enumerated() {
             let lines = stop.screen.split(separator: "\n")
-            #expect(lines.contains { $0.hasPrefix("►") && $0.contains(rows[number]) })
+            #expect(stop.row.contains(rows[number]))
             #expect(lines.contains { $0.contains("next:") && $0.contains(rows[number + 1]) })
         }
     }

@@ -1,4 +1,3 @@
-@testable import SideViews
 import Debugger
 import RaftSim
 import TerminalUI
@@ -6,6 +5,7 @@ import TestSupport
 import Testing
 
 @testable import Narrators
+@testable import SideViews
 @testable import Visualizer
 
 @Suite("A stop's event is the subject of the whole screen")
@@ -96,11 +96,13 @@ struct StopSubjectTests {
         var user = try Stepper(
             "cluster nodes=3 seed=7 rules=etcd ordered=on\nrun 1s\nisolate n3\n"
                 + "propose leader put x 1\nrun 100ms\ncrash leader\nheal\ncampaign n3")
+        user.model.handle(.resize(Size(width: 80, height: 16)))
         press("sw", on: &user.model)
         let small = screen(of: user.model).text
         #expect(small.contains("Figure 2"))
         #expect(small.contains("z shows more"))
         press("z", on: &user.model)
+        user.model.handle(.resize(Size(width: 80, height: 24)))
         let zoomed = screen(of: user.model).text
         #expect(!zoomed.contains("shows more"))
         #expect(zoomed.contains(/step \d+ \(1\.\d+s\)/))

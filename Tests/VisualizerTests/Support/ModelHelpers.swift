@@ -93,6 +93,17 @@ func eventSentences(of model: Model) -> [String] {
     model.history.events.map(EventNarrator(model.l10n).sentence)
 }
 
+/// The row of History that is in bold because it has the current event, as it is drawn.
+func currentHistoryRow(of model: Model) -> (y: Int, text: String)? {
+    guard let history = model.inside(of: .history) else { return nil }
+    let buffer: ScreenBuffer = screen(of: model)
+    let rows: [Rect] = (0..<history.height).map(history.row)
+    let bold: Rect? = rows.last { row in
+        (row.x..<row.maxX).contains { buffer[$0, row.y].modifiers.contains(.bold) }
+    }
+    return bold.map { ($0.y, buffer.text(in: $0)) }
+}
+
 /// Where a text is in the lowest row that has it.
 func point(of text: String, in model: Model) -> Point? {
     let rows = screen(of: model).text.split(separator: "\n", omittingEmptySubsequences: false)

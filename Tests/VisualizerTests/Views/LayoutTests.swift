@@ -149,7 +149,7 @@ struct LayoutTests {
                     guard let layout = model.layout else { continue }
                     for place in layout.slots {
                         let isInside = place.rect.intersection(Rect(model.size)) == place.rect
-                        let least = place.pane == .time ? 1 : 2
+                        let least = place.title == .absent ? 1 : 2
                         #expect(isInside && place.rect.height >= least, "\(place) \(model.size)")
                         for other in layout.slots where other.pane != place.pane {
                             let shared = place.rect.intersection(other.rect)

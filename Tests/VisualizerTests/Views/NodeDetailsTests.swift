@@ -60,8 +60,8 @@ struct NodeDetailsTests {
         for (width, height) in [(80, 24), (120, 40)] {
             let model = model(NodeDetailsTests.proposed, width, height)
             let heading: String = try model.heading
-            let label = try #require(heading.firstRange(of: " 2 "))
-            let x: Int = heading.distance(from: heading.startIndex, to: label.lowerBound) + 1
+            let label = try #require(heading.firstRange(of: "  2"))
+            let x: Int = heading.distance(from: heading.startIndex, to: label.lowerBound) + 2
             let point = Point(x: x, y: try #require(model.table.point(of: NodeID(1))).y)
             #expect(RootView(model).target(at: point) == .cluster(.entry(NodeID(1), 2)))
         }
@@ -115,7 +115,9 @@ struct NodeDetailsTests {
     @Test("the legend and help explain only the symbols on the screen")
     func symbols() throws {
         var model = model(NodeDetailsTests.proposed, 120, 40)
-        func legend() throws -> String { try model.heading }
+        func legend() throws -> String {
+            screen(of: model).text(in: try #require(model.layout).viewNames)
+        }
         func help() -> String {
             var model = model
             press("?", on: &model)

@@ -6,7 +6,7 @@ import Testing
 
 @Suite("The timeline")
 struct TimelineTests {
-    private func model(_ width: Int = 120, _ height: Int = 40) -> Model {
+    private func model(_ width: Int = 120, _ height: Int = 44) -> Model {
         var model = modelAfter(
             """
             cluster nodes=3 seed=2
@@ -36,7 +36,7 @@ struct TimelineTests {
         let row = try #require(lanes.firstIndex { $0.contains(text) })
         let range = try #require(lanes[row].firstRange(of: text))
         let x = lanes[row].distance(from: lanes[row].startIndex, to: range.lowerBound)
-        model.handle(.mouse(MouseEvent(.click, at: Point(x: x, y: rect.y + row))))
+        model.handle(.mouse(MouseEvent(.click, at: Point(x: rect.x + x, y: rect.y + row))))
     }
 
     @Test("each lane shows the node's elections, terms, isolation and crash in order")
@@ -50,7 +50,7 @@ struct TimelineTests {
     @Test("a narrow screen has the terms and their leaders in one row")
     func terms() throws {
         let row = try #require(lanes(model(80, 24)).first)
-        #expect(row.contains(/Time .*n1 leads term 1 .*n2 leads term 2/), "\(row)")
+        #expect(row.contains(/━ n1 leads term 1 ━+ n2 leads term 2 ━/), "\(row)")
     }
 
     @Test("the terms row says that there is no leader only while that is so")

@@ -8,7 +8,6 @@ struct CaptionedScreen {
     /// The last command that was run.
     var command = ""
     private var chapter: (name: String, number: Int)?
-    private var legend = HeldLegend()
     private let chapterCount: Int
     private let size: Size
     /// The number of rows that the longest caption needs, so that the layout never jumps.
@@ -38,15 +37,12 @@ struct CaptionedScreen {
         TextMetrics.wrap(TextMetrics.unshaped(caption.text), columns: max(1, width - 4))
     }
 
-    mutating func frame(of model: Model, _ glyphs: Glyphs) -> ScreenBuffer {
+    func frame(of model: Model, _ glyphs: Glyphs) -> ScreenBuffer {
         var model = model
         let screen = Size(width: size.width, height: size.height - captionRows)
         model.handle(.resize(screen))
         var drawn = ScreenBuffer(size: screen, glyphs: glyphs)
-        var panes = PaneCache()
-        panes.legend = legend
-        RootView(model).render(in: Rect(screen), on: &drawn, keeping: &panes)
-        legend = panes.legend
+        RootView(model).render(in: Rect(screen), on: &drawn)
         guard screen.height >= Arrangement.rows.smallest.height else { return drawn }
         renderCommand(in: Rect(screen).row(screen.height - 1), on: &drawn)
         var buffer = drawn.lowered(by: captionRows)

@@ -28,12 +28,13 @@ package struct PageFigure {
         let layout: ScreenLayout? = model.layout
         let pane: PaneName? = model.paneInFigure
         var areas: [Rect?] = [
-            layout?.status, layout?.table, pane.flatMap { layout?.rect(of: $0) },
-            pane == .time ? nil : layout?.rect(of: .time),
+            layout?.table, layout?.divider, pane.flatMap { layout?.rect(of: $0) },
         ]
         if model.input.overlay != nil { areas = [Rect(model.size).dropLast(rows: 1)] }
         let headline: Headline? = model.pictured.headlineInFigure
-        picture = Self.draw(areas.compactMap(\.self), of: model, headline, original.pageInspector)
+        picture = Self.draw(
+            areas.compactMap(\.self), of: model, under: Self.heading(headline, in: model),
+            original.pageInspector)
         let scene = Scene(model.pictured.history, model.pictured.viewpoint, model.l10n, .unicode)
         let sentences: [String?] =
             [headline.map { $0.text.hasSuffix("?") ? $0.text : $0.text + "." }]
@@ -47,7 +48,7 @@ package struct PageFigure {
         let model: Model = Self.framing(original, columns: Self.sideViewColumns)
         guard model.input.overlay == nil else { return nil }
         let pane: Rect? = model.paneInFigure.flatMap { model.layout?.rect(of: $0) }
-        picture = Self.draw(pane.map { [$0] } ?? [], of: model, nil, original.pageInspector)
+        picture = Self.draw(pane.map { [$0] } ?? [], of: model, under: [], original.pageInspector)
         description = words
         guard picture.size.height > 0 else { return nil }
     }
@@ -70,11 +71,10 @@ package struct PageFigure {
         return model
     }
 
-    /// Stacks a headline, some areas of the screen, and an inspector.
+    /// Stacks a heading, some areas of the screen, and an inspector.
     private static func draw(
-        _ areas: [Rect], of model: Model, _ headline: Headline?, _ inspector: (any Overlay)?
+        _ areas: [Rect], of model: Model, under lines: [StyledLine], _ inspector: (any Overlay)?
     ) -> ScreenBuffer {
-        let lines: [StyledLine] = headline.map { wrap($0, in: model) } ?? []
         let extraRows: Int = lines.count + (inspector == nil ? 0 : inspectorRows)
         let size = Size(width: model.size.width, height: model.size.height + extraRows)
         var sheet = ScreenBuffer(size: size, glyphs: model.glyphs)
@@ -82,19 +82,25 @@ package struct PageFigure {
 
         let rest: Rect = sheet.bounds.suffix(rows: extraRows)
         let (top, bottom) = (rest.prefix(rows: lines.count), rest.dropFirst(rows: lines.count))
-        sheet.write(lines, in: top.inset(columns: 1))
+        sheet.write(lines, in: top.withinMargins.inset(columns: 1))
+        if !top.isEmpty { ClockView(model: model).render(in: top.withinMargins, on: &sheet) }
         inspector?.render(model, in: bottom, on: &sheet)
         return sheet.compacting([top] + areas + [bottom])
     }
 
-    private static func wrap(_ headline: Headline, in model: Model) -> [StyledLine] {
+    /// The rows of the headline. The first leaves room for the clock, and is there for it anyway.
+    private static func heading(_ headline: Headline?, in model: Model) -> [StyledLine] {
+        guard let headline else { return [StyledLine()] }
         let style: StyleRole = headline.isViolation ? .invariantBroken : .text
-        func lines(_ text: String, _ modifiers: Modifiers) -> [StyledLine] {
-            TextMetrics.wrap(text, columns: model.size.width - 2, glyphs: model.glyphs).map {
+        let width: Int = Rect(model.size).withinMargins.width - 2
+        func lines(_ text: String, _ modifiers: Modifiers, columns: Int) -> [StyledLine] {
+            TextMetrics.wrap(text, columns: columns, glyphs: model.glyphs).map {
                 StyledLine($0, style, modifiers)
             }
         }
-        return lines(headline.text, .bold) + lines(headline.more, [])
+        let clock: Int = ClockView(model: model).reservedColumns
+        return lines(headline.text, .bold, columns: width - clock)
+            + lines(headline.more, [], columns: width)
     }
 }
 

@@ -11,11 +11,11 @@ struct GoalView: View, ModelLocalizing {
 
     /// A condition shares one row with its limits. A task wraps, and has them below it.
     static func rows(_ model: Model, in size: Size) -> Int {
+        let width: Int = Rect(size).withinMargins.width
         let needed: [Int] = model.lessonState.goals.map { goal in
             guard let task = goal.task else { return 1 }
             let limits: String = GoalView(model: model).limits(of: goal)
-            return wrap(task, width: size.width).count
-                + max(1, wrap(limits, width: size.width).count)
+            return wrap(task, width: width).count + max(1, wrap(limits, width: width).count)
         }
         return min(needed.max() ?? 0, max(1, size.height / 5))
     }

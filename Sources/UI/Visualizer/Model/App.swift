@@ -177,7 +177,7 @@ package struct App<Screen: Terminal> {
         guard let shown = panes.shown, shown.size == model.size, model.source?.isOpen != true,
             let animation = TableAnimation(from: start, to: model)
         else { return nil }
-        for frame in animation.frames(on: shown, legend: panes.legend) {
+        for frame in animation.frames(on: shown) {
             terminal.draw(frame, cursor: nil)
             if let key = terminal.nextKey(timeout: TableAnimation.pause) { return key }
         }

@@ -134,7 +134,7 @@ extension Model {
         case .newCaption: return open(Prompt(.command, text: "say "))
         case nil: return
         case .pane(let pane), .tab(let pane): selection.focus(on: pane, in: world)
-        case .view(let view): selection.show(side: view)
+        case .view(let view): showNamedView(view)
         case .moment(let moves, let time):
             jump(toMove: moves, clock: time)
             showPosition()

@@ -18,6 +18,17 @@ extension Model {
             by: change, isHidden: isHidden, replacesHistory: replacesHistory, in: world)
     }
 
+    /// Shows the view whose name was clicked; nil is History.
+    mutating func showNamedView(_ view: SideView?) {
+        let names: Rect? = layout?.viewNames
+        let wasZoomed: Bool = selection.isZoomed
+        selection.show(side: view)
+        guard view == nil, layout?.viewNames != names else { return }
+        // History takes the view's place as a pane, so that the names stay under the pointer.
+        selection.focus = .history
+        selection.isZoomed = wasZoomed
+    }
+
     mutating func moveVertically(_ action: Action) {
         let turnsPages = [.pageUp, .pageDown].contains(action) && pageKeysTurnPages
         if turnsPages, turnPage(forward: action == .pageDown) { return }

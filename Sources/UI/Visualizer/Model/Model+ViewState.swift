@@ -11,24 +11,9 @@ extension Model {
 
     /// The positions of everything on the screen; nil if the screen is too small.
     package var layout: ScreenLayout? {
-        let pictured = pictured
-        // A film keeps the rows of its focused pages in between them.
-        let hasFocus = preferences.isExport ? lessonState.lastFocus != nil : focusedPage != nil
         let screen: Rect = Rect(size).dropLast(columns: SourceView.columns(in: self))
-        return ScreenLayout(
-            screen, wish: preferences.layout,
-            needs: ScreenLayout.Needs(
-                nodes: world.nodes.count,
-                groups: pictured.lessonViewpoint.rowGroups(in: pictured.world).count,
-                captionRows: CaptionView.rows(self, in: size), focus: selection.focus,
-                isZoomed: selection.isZoomed, hasFullLegend: preferences.hasFullLegend,
-                lesson: lessonExtent, page: focusedPage?.focus,
-                isLesson: isPresenting || hasFocus, isTour: lessonState.tour != nil,
-                hasViewNames: ViewNames.areShown(in: screen, self), hasEvents: history.tipMoves > 0,
-                isFigure: preferences.isFigure,
-                wantsTimeline: focusedPage?.shows(.timeline)
-                    ?? (preferences.isFigure || lessonState.tour != nil ? false : nil),
-                sideDiagram: selection.side.diagramSize(in: world)))
+        let needs = ScreenNeeds(of: self, in: screen)
+        return ScreenLayout(screen, wish: preferences.layout, needs: needs)
     }
 
     /// Whether the user's own new cluster waits for its first event.

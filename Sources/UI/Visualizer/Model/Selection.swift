@@ -25,8 +25,6 @@ package struct Selection: Equatable, Sendable {
     package internal(set) var sideOffset = 0
     /// The same for the Snapshots pane.
     var snapshotsOffset = 0
-    /// Whether the user has clicked a view's name. The names then stay, even beside History.
-    private(set) var keepsViewNames = false
     /// The selected row of the history: its number, and the key that finds it when rows move.
     var row: Int?
     var rowKey: RowKey?
@@ -121,7 +119,6 @@ package struct Selection: Equatable, Sendable {
 
     /// Shows a side view, or for nil, History below the nodes.
     mutating func show(side view: SideView?) {
-        keepsViewNames = true
         guard let view else {
             (focus, isZoomed) = (.nodes, false)
             return
@@ -197,7 +194,6 @@ package struct Selection: Equatable, Sendable {
     /// Backs out one level: out of another pane, out of the zoom, or out of the selected items.
     /// - Returns: false if there was nothing to back out of.
     mutating func stepOut() -> Bool {
-        keepsViewNames = false
         if focus == .nodes, isZoomed {
             isZoomed = false
             return true

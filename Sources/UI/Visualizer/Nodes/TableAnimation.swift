@@ -40,16 +40,12 @@ package struct TableAnimation: Sendable {
     }
 
     /// The frames, each drawn over the previous screen.
-    func frames(on screen: ScreenBuffer, legend: HeldLegend) -> [ScreenBuffer] {
+    func frames(on screen: ScreenBuffer) -> [ScreenBuffer] {
         models.map { model in
             var buffer = screen
             guard let layout = model.layout, let table = layout.table else { return buffer }
             buffer.fill(table)
-            guard let rows = NodeTableView(model, layout) else { return buffer }
-            let marks: DrawnMarks = rows.render(on: &buffer)
-            if model.preferences.showsHints {
-                legend.render(for: rows, room: marks.legendRoom, layout, on: &buffer)
-            }
+            NodeTableView(model, layout)?.render(on: &buffer)
             if layout.arrangement == .hall { LargeHeadline.brighten(in: table, on: &buffer) }
             return buffer
         }

@@ -64,8 +64,9 @@ struct SourceView: ModelLocalizing {
         if case let columns = SourceView.columns(in: model), columns > 0 {
             rect = rect.suffix(columns: columns - 1)
         } else {
-            let below = rect.dropFirst(rows: layout.table?.maxY ?? rect.height)
-            rect = below.height >= 18 ? below : rect.dropFirst(rows: layout.status.maxY)
+            let tableEnd: Int = layout.table?.maxY ?? rect.height
+            let below = rect.dropFirst(rows: max(tableEnd, layout.status.maxY))
+            rect = below.height >= 18 ? below : rect.below(layout.captions)
         }
         let listing = source.listing(in: model)
         let title = [say("source.title"), listing.title].filter { !$0.isEmpty }.joined(

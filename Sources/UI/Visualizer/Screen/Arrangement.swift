@@ -1,7 +1,7 @@
 import TerminalUI
 
-/// One way to lay out the screen. All have the same parts; they differ in how many lines a node may
-/// take and in which panes are below the table. Some are named after the size they were made for.
+/// A preset of the screen's frame: how many lines a node may take, which panes are below the table,
+/// and the order in which the tab key visits them. Some are named after a screen size.
 package enum Arrangement: String, Sendable, CaseIterable {
     /// The table, the timeline and the history, each as large as the screen allows.
     case rows
@@ -46,6 +46,70 @@ package enum Arrangement: String, Sendable, CaseIterable {
         case .rows, .large: 6
         case .hall: 9
         }
+    }
+
+    /// Whether a tall screen gives the timeline a lane for each node.
+    var hasLanes: Bool { self == .rows || hasColumns }
+
+    /// Whether other panes stand beside History.
+    var hasColumns: Bool { self == .medium || self == .large }
+
+    /// The rows that these panes need beyond those of a single one: the views' names have a row of
+    /// their own, and Why is above the invariants.
+    var extraPaneRows: Int {
+        switch self {
+        case .rows, .panes, .onePane, .hall, .small: 0
+        case .medium: 1
+        case .large: 5
+        }
+    }
+
+    var tabOrder: [PaneName] {
+        switch self {
+        case .rows, .hall:
+            [.nodes, .messages, .log, .history, .why, .time, .snapshots, .invariants]
+        case .panes, .onePane: [.nodes, .log, .history, .messages, .why, .time, .invariants]
+        case .small: [.nodes, .log, .history, .messages, .why]
+        case .medium: [.nodes, .messages, .log, .history, .why, .time]
+        case .large: [.nodes, .messages, .snapshots, .log, .history, .why, .invariants, .time]
+        }
+    }
+
+    /// Places a pane with others beside it; empty if it is to have the whole width.
+    func columns(showing pane: PaneName, in rect: Rect, _ needs: ScreenNeeds) -> [ScreenLayout.Slot]
+    {
+        typealias Slot = ScreenLayout.Slot
+        let titleAndLine = 2
+        guard hasColumns, pane != .time, !needs.isFigure, rect.height >= titleAndLine else {
+            return []
+        }
+        let diagramWidth: Int = needs.sideDiagram?.width ?? 0
+        // The weights are percentages. History and the messages have the longest lines.
+        let rowsForStackedPanes = 8
+        if self == .large, rect.height >= rowsForStackedPanes {
+            var columns: [Rect] = rect.columns([36, 36, 28], gap: 1)
+            if columns[1].width < diagramWidth {
+                let rest: Int = rect.width - diagramWidth - 2
+                columns = rect.columns([rest - rest / 2, diagramWidth, rest / 2], gap: 1)
+            }
+            let right: [Rect] = columns[2].rows([55, 45])
+            return [
+                Slot(pane: .history, rect: columns[0]),
+                Slot(pane: pane == .snapshots ? pane : .messages, rect: columns[1]),
+                Slot(pane: .why, rect: right[0]), Slot(pane: .invariants, rect: right[1]),
+            ]
+        }
+        var columns: [Rect] = rect.columns([62, 38], gap: 1)
+        if pane == .messages, columns[0].width < diagramWidth {
+            let rest: Int = rect.width - diagramWidth - 1
+            let columnsForWhy = 36
+            guard rest >= columnsForWhy else { return [] }
+            columns = rect.columns([diagramWidth, rest], gap: 1)
+        }
+        return [
+            Slot(pane: pane == .why ? .history : pane, rect: columns[0]),
+            Slot(pane: .why, rect: columns[1]),
+        ]
     }
 }
 

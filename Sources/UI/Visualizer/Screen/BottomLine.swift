@@ -16,8 +16,8 @@ struct BottomLine: View, ModelLocalizing {
             render(notice, in: rect, on: &buffer)
         } else {
             switch hints {
-            case .text(let text): buffer.write(" \(text)", .hint, in: rect)
-            case let keys: KeyBar(keys, in: rect, model).render(on: &buffer)
+            case .text(let text): buffer.write(" \(text)", .hint, in: rect.withinMargins)
+            case let keys: KeyBar(keys, in: rect.withinMargins, model).render(on: &buffer)
             }
         }
     }
@@ -54,12 +54,14 @@ struct BottomLine: View, ModelLocalizing {
 
     /// Draws a notice. A long one wraps and also covers rows above the last one.
     private func render(_ notice: Notice, in rect: Rect, on buffer: inout ScreenBuffer) {
-        let lines = rows(of: notice.text, columns: rect.width - 2).prefix(BottomLine.noticeRows)
+        let columns: Int = rect.withinMargins.width - 2
+        let lines = rows(of: notice.text, columns: columns).prefix(BottomLine.noticeRows)
         for (index, text) in lines.enumerated() {
             let row = Rect(
                 x: rect.x, y: rect.y - lines.count + 1 + index, width: rect.width, height: 1)
             buffer.fill(row, style: .text)
-            buffer.write(" \(text)", notice.isError ? .noticeError : .notice, in: row)
+            let style: StyleRole = notice.isError ? .noticeError : .notice
+            buffer.write(" \(text)", style, in: row.withinMargins)
         }
     }
 
@@ -70,6 +72,6 @@ struct BottomLine: View, ModelLocalizing {
     /// What a click on a key does.
     func target(at point: Point, in rect: Rect) -> PointerTarget? {
         guard model.input.prompt == nil, model.input.shownNotice == nil else { return nil }
-        return KeyBar(hints, in: rect, model).target(at: point)
+        return KeyBar(hints, in: rect.withinMargins, model).target(at: point)
     }
 }

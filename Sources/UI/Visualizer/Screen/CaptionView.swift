@@ -39,7 +39,7 @@ package struct CaptionView: View {
 
     /// A long caption may take up to a quarter of the screen.
     private static func rowsOfLongest(in model: Model, _ size: Size) -> Int {
-        let columns: Int = max(1, size.width - 4)
+        let columns: Int = max(1, Rect(size).withinMargins.width - 4)
         return min(size.height / 4, model.lessonState.longestCaptions.rows(columns: columns))
     }
 

@@ -6,7 +6,8 @@ import TerminalUI
 /// a violation, or a sentence about the current state with its reason below.
 struct HeadlineView: View {
     @Shared var model: Model
-    var leavesRoomForTime = false
+    /// The columns at the end of the first row that belong to the clock.
+    var clockColumns = 0
 
     func render(in rect: Rect, on buffer: inout ScreenBuffer) {
         guard rect.height > 0 else { return }
@@ -14,7 +15,7 @@ struct HeadlineView: View {
         var rect: Rect = rect
         if let tour = model.lessonState.tour {
             rect = model.text(of: tour).render(in: rect, on: &buffer)
-            // The first row has the badge, which the user's own caption leaves no room for.
+            // The first row has the clock, which the user's own caption leaves no room for.
             if hasCurrentCaptions { rect = rect.dropFirst(rows: 1) }
             guard !rect.isEmpty else { return }
         }
@@ -23,31 +24,32 @@ struct HeadlineView: View {
         }
         // A page with its own headline may end with actions that only prepare the next one.
         if model.lessonState.exportedPage != nil, let own = model.focusedPage?.focus.headline {
-            return buffer.write(" \(own)", .text, .bold, in: rect.row(0))
+            let row: Rect = rect.row(0).dropLast(columns: clockColumns)
+            return buffer.write(" \(own)", .text, .bold, in: row)
         }
         guard !misleadsReader else { return }
-        // Leave room for the badge at the end of the first row.
-        let hasBadge: Bool = !model.lessonState.hasCaptions || model.lessonState.tour != nil
-        let badge =
-            (hasBadge ? PauseBadge(model: model).width(buffer.glyphs) + 1 : 0)
-            + (leavesRoomForTime ? PauseBadge.timeWidth : 0)
         var headline = model.shownHeadline(model.l10n)
         if !headline.isViolation, TextMetrics.width(headline.more) > rect.width - 2 {
             headline.more = model.l10n.fitting(rect.width - 2, buffer.glyphs, tried: 1) {
                 model.shownHeadline($0).more
             }
         }
+        let firstRoom: Int = rect.width - 2 - clockColumns
+        if !headline.isViolation, TextMetrics.width(headline.text) > firstRoom {
+            headline.text = model.l10n.fitting(firstRoom, buffer.glyphs, tried: 1) {
+                model.shownHeadline($0).text
+            }
+        }
         let style: StyleRole = headline.isViolation ? .invariantBroken : .text
         var lines = [headline.text, headline.more]
         if headline.isViolation, model.world.source.appearance.wrapsFindings, rect.height > 1 {
-            let parts = TextMetrics.wrap(
-                headline.text, columns: rect.width - 2 - badge, glyphs: buffer.glyphs)
+            let parts = TextMetrics.wrap(headline.text, columns: firstRoom, glyphs: buffer.glyphs)
             if parts.count > 1 {
                 lines = [parts[0], parts.dropFirst().joined(separator: " "), headline.more]
             }
         }
         for (index, line) in lines.prefix(rect.height).enumerated() {
-            let room = rect.width - 2 - (index == 0 ? badge : 0)
+            let room = index == 0 ? firstRoom : rect.width - 2
             let text = TextMetrics.truncated(line, columns: room, glyphs: buffer.glyphs)
             let isDetail: Bool = index > 0 && !headline.isViolation
             buffer.write(

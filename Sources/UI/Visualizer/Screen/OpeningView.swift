@@ -35,11 +35,11 @@ struct OpeningView {
     /// - Returns: nil unless a new cluster waits for its first event, and there is room.
     init?(_ model: Model, _ layout: ScreenLayout) {
         guard model.isOpening, let table = layout.table, model.selection.focus == .nodes,
-            layout.legend.isEmpty, !model.selection.keepsViewNames, CardView(in: model) == nil
+            layout.legend.isEmpty, CardView(in: model) == nil
         else { return nil }
-        area = Rect(
-            x: table.x, y: table.maxY, width: table.width, height: layout.bottom.y - table.maxY)
-        let inside: Rect = area.dropFirst(columns: 2).dropLast(columns: 1)
+        let top: Int = max(table.maxY, layout.status.maxY)
+        area = Rect(x: table.x, y: top, width: table.width, height: layout.bottom.y - top)
+        let inside: Rect = area.withinMargins.inset(columns: 1)
         buttons = Self.buttons(in: model)
 
         let plain: String = model.l10n.say("opening.name")
@@ -59,7 +59,7 @@ struct OpeningView {
         let buttonsWidth: Int = buttons.reduce(-Self.gap) { $0 + $1.width + Self.gap }
         let areBeside: Bool = buttonsWidth <= inside.width - indent
         let textRows: Int = max(isLarge ? letterRows : 1, lines.count)
-        // If there is only one row to spare, it parts the name from the table.
+        // If there is only one row to spare, it parts the name from the status line.
         let lastRow: Int = max(textRows, inside.height - 2)
         let buttonRow: Int = min((areBeside ? lines.count : textRows) + 1, lastRow)
         let rows: Int = buttons.isEmpty ? textRows : max(textRows, buttonRow + 1)

@@ -1,6 +1,5 @@
 import Debugger
 import Narrators
-import NodeTable
 import RaftSim
 import Scenes
 import TerminalUI
@@ -13,7 +12,7 @@ package struct PaneCache {
         /// What the Why pane says, and the question that it offers to answer.
         let why: WhyViewModel?
         let question: WhyQuestion?
-        let marks: DrawnMarks
+        let symbols: Set<LegendSymbol>
     }
 
     private var key: ScreenCacheKey?
@@ -24,9 +23,6 @@ package struct PaneCache {
     var shown: ScreenBuffer?
     /// The panes that the last frame had to draw.
     private(set) var redrawn: Set<PaneName> = []
-
-    /// What the legend explains, which outlives the panes while the cluster plays.
-    package var legend = HeldLegend()
 
     package init() {}
 
@@ -44,13 +40,9 @@ package struct PaneCache {
         panes.first { $0.slot == slot && $0.key == key }
     }
 
-    /// What the table has drawn, together with the timeline's symbols.
-    var marks: DrawnMarks {
-        var marks: DrawnMarks = panes.first { $0.slot.pane == .nodes }?.marks ?? DrawnMarks()
-        for pane in panes where pane.slot.pane == .time {
-            marks.symbols.formUnion(pane.marks.symbols)
-        }
-        return marks
+    /// The symbols that the table and the timeline have drawn.
+    var symbols: Set<LegendSymbol> {
+        panes.reduce(into: []) { $0.formUnion($1.symbols) }
     }
 
     /// Caches a frame, before any overlays are drawn on it.
@@ -132,7 +124,7 @@ struct PaneCacheKey: Equatable {
 }
 
 extension Model {
-    /// Whether nothing in History but its title depends on the selected node.
+    /// Whether nothing in History depends on the selected node.
     var hasPlainHistory: Bool {
         selection.focus == .nodes && !selection.isNodeLookedAt && !wantsLadder
             && selectedCampaign == nil

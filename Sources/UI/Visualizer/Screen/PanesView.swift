@@ -5,7 +5,7 @@ import Scenes
 import SideViews
 import TerminalUI
 
-/// The status line, the node table and all panes, each with its title and contents.
+/// The node table and all panes, with the status line, the views' names and the legend among them.
 struct PanesView: ModelLocalizing {
     @Shared var model: Model
     /// The model at the cursor, for History and Why. The other panes may show an earlier cause.
@@ -15,6 +15,7 @@ struct PanesView: ModelLocalizing {
     let table: NodeTableView?
     /// The card for what is selected in the table, which replaces the History pane.
     private let card: CardView?
+    private let status: StatusLine
 
     init(model: Model, layout: ScreenLayout) {
         _present = Shared(wrappedValue: model)
@@ -23,6 +24,7 @@ struct PanesView: ModelLocalizing {
         self.layout = layout
         table = NodeTableView(model, layout)
         card = table == nil ? nil : CardView(in: model)
+        status = StatusLine(model, layout)
     }
 
     /// Draws the panes that changed since the last frame, and copies the others from `cache`.
@@ -33,13 +35,7 @@ struct PanesView: ModelLocalizing {
             let key = PaneCacheKey(of: slot.pane, in: model)
             let old = cache.pane(at: slot, key: key)
             let question = slot.pane == .why ? WhyQuestion.missing(in: present) : nil
-            if let old, old.question == question {
-                if slot.pane == .history, model.hasPlainHistory {
-                    buffer.fill(slot.rect.row(0))
-                    renderTitle(of: slot, nil, on: &buffer)
-                }
-                return old
-            }
+            if let old, old.question == question { return old }
             new.insert(slot.pane)
             let why = slot.pane == .why ? WhyView(model: present, saying: old?.why) : nil
             if cache.screen != nil { buffer.fill(slot.rect) }
@@ -47,16 +43,16 @@ struct PanesView: ModelLocalizing {
             let marks = renderContents(of: slot, why, on: &buffer)
             return PaneCache.Entry(
                 slot: slot, key: key, why: why?.viewModel, question: question,
-                marks: marks)
+                symbols: marks.symbols)
         }
         cache.store(panes, new: new, on: buffer)
-        renderStatus(on: &buffer)
+        renderFrame(symbols: cache.symbols, on: &buffer)
     }
 
     private func renderTitle(
         of slot: ScreenLayout.Slot, _ why: WhyView?, on buffer: inout ScreenBuffer
     ) {
-        guard layout.isTitled(slot.pane) else { return }
+        guard slot.title == .rule else { return }
         _ = title(of: slot, why).render(in: slot.rect, on: &buffer)
     }
 
@@ -70,19 +66,54 @@ struct PanesView: ModelLocalizing {
     /// The symbols that the table and the timeline show now.
     var symbols: Set<LegendSymbol> {
         var buffer = ScreenBuffer(size: model.size, glyphs: model.glyphs)
-        let own = layout.slots.filter { !layout.isTitled($0.pane) }
+        let own = layout.slots.filter { $0.pane == .nodes || $0.pane == .time }
         return Set(own.flatMap { renderContents(of: $0, nil, on: &buffer).symbols })
     }
 
-    private func renderStatus(on buffer: inout ScreenBuffer) {
-        StatusLine(model: model, layout: layout).render(on: &buffer)
+    /// Draws what stands between the panes. None of it is cached.
+    private func renderFrame(symbols: Set<LegendSymbol>, on buffer: inout ScreenBuffer) {
+        status.render(on: &buffer)
+        // A lesson, a hall and a figure have no names, but often no timeline either.
+        let isDividerFree: Bool = layout.rect(of: .time) != layout.divider && !isFreePlay
+        var legendRoom: Rect = status.leaving(layout.divider).dropLast(columns: 1)
+            .prefix(rows: isDividerFree ? 1 : 0)
         if !layout.viewNames.isEmpty {
-            ViewNames(model, in: layout.viewNames)
-                .render(side: model.selection.side, layout, on: &buffer)
+            let room: Rect = ViewNames(model, in: layout.viewNames)
+                .render(note: namedViewNote, layout, on: &buffer)
+            if layout.rect(of: .history) != nil { legendRoom = room }
         }
+        if let table, model.preferences.showsHints {
+            LegendView(of: table, drawn: symbols, model)
+                .render(layout, room: legendRoom, on: &buffer)
+        }
+        if layout.status == layout.top { renderPageHeadline(on: &buffer) }
         if layout.arrangement == .onePane {
             TabLine(model: model, layout: layout).render(in: layout.tabs, on: &buffer)
         }
+    }
+
+    private var isFreePlay: Bool {
+        let isGuided: Bool = model.isPresenting || model.lessonState.tour != nil
+        return !isGuided && !model.preferences.isExport && layout.arrangement != .hall
+    }
+
+    /// Above a lesson's caption, the clock's row has the page's headline. A hall has it in large
+    /// letters.
+    private func renderPageHeadline(on buffer: inout ScreenBuffer) {
+        guard model.isOnScript, layout.arrangement != .hall,
+            let headline = model.focusedPage?.focus.headline
+        else { return }
+        buffer.write(" \(headline)", .text, .bold, in: status.leaving(layout.top))
+    }
+
+    /// The note of the pane that has the views' names in place of a title.
+    private var namedViewNote: String {
+        guard let slot = layout.slots.first(where: { $0.title == .viewNames }) else { return "" }
+        guard slot.pane == .history else { return model.pane(of: model.selection.side).note }
+        let isNodeSelected: Bool = model.selection.focus == .nodes && model.selectedNode != nil
+        let note: String = historyNote
+        guard note.isEmpty, isNodeSelected, model.preferences.showsKeys else { return note }
+        return say("screen.inspectsNode", ["key": l10n.key(.inspect), "node": model.target])
     }
 
     /// - Returns: the symbols that the legend has to explain.
@@ -92,7 +123,7 @@ struct PanesView: ModelLocalizing {
         let inside = layout.inside(slot)
         switch slot.pane {
         case .nodes, .log: return table?.render(on: &buffer) ?? DrawnMarks()
-        case .time: return TimelineView(model, in: inside).render(on: &buffer)
+        case .time: return TimelineView(model, in: status.leaving(inside)).render(on: &buffer)
         case .messages where model.selection.side.lacksData(in: model.world),
             .snapshots where SideView.snapshots.lacksData(in: model.world):
             ParagraphView(say("seen.paneNotLogged"), .textDim).render(in: inside, on: &buffer)
@@ -103,8 +134,7 @@ struct PanesView: ModelLocalizing {
             model.pane(of: .snapshots, offset: model.selection.snapshotsOffset).render(
                 in: inside, on: &buffer)
         case .history where card != nil: card?.render(in: inside, on: &buffer)
-        case .history:
-            HistoryView(model: present, titleRow: slot.rect.row(0)).render(in: inside, on: &buffer)
+        case .history: HistoryView(present, layout).render(in: inside, on: &buffer)
         case .why: why?.render(in: inside, on: &buffer)
         case .invariants: InvariantsView(model: model).render(in: inside, on: &buffer)
         }
@@ -141,17 +171,6 @@ struct PanesView: ModelLocalizing {
         if let selected = model.selectedRow {
             let rows = present.visibleRows
             if let index = rows.offset(of: selected) { parts.append("\(index + 1)/\(rows.count)") }
-        }
-        // The status line needs the room of the hints.
-        guard layout.statusInTitle == nil else { return parts.joined(separator: "  ") }
-        let isNodeSelected = model.selection.focus == .nodes && model.selectedNode != nil
-        if parts.isEmpty, model.preferences.showsKeys, isNodeSelected {
-            return say("screen.inspectsNode", ["key": l10n.key(.inspect), "node": model.target])
-        }
-        if parts.isEmpty, model.preferences.showsKeys, model.selection.focus == .nodes,
-            model.focusedPage == nil, model.history.moves > 0
-        {
-            return say("screen.explainsRow", ["key": l10n.key(.why), "mark": model.glyphs.now])
         }
         return parts.joined(separator: "  ")
     }

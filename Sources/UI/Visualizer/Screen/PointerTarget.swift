@@ -35,10 +35,12 @@ extension RootView {
         if let opening, opening.area.contains(point) {
             return opening.action(at: point).map(PointerTarget.action)
         }
-        if layout.viewNames.contains(point) {
-            return ViewNames(model, in: layout.viewNames).target(at: point)
+        if layout.viewNames.contains(point),
+            let name = ViewNames(model, in: layout.viewNames).target(at: point)
+        {
+            return name
         }
-        if PauseBadge(model: model).area(in: layout.badge).contains(point) {
+        if ClockView(model: model).area(in: layout.top).contains(point) {
             return .action(
                 model.isPresenting || model.lessonState.shownTour != nil ? .nextStop : .playOrPause)
         }
@@ -49,13 +51,17 @@ extension RootView {
         guard let slot = layout.slot(at: point) else { return nil }
         let inside = layout.inside(slot)
         guard inside.contains(point) else { return .pane(slot.pane) }
-        return target(at: point, of: slot.pane, in: inside) ?? .pane(slot.pane)
+        return target(at: point, of: slot.pane, in: inside, layout) ?? .pane(slot.pane)
     }
 
-    private func target(at point: Point, of pane: PaneName, in inside: Rect) -> PointerTarget? {
+    private func target(at point: Point, of pane: PaneName, in inside: Rect, _ layout: ScreenLayout)
+        -> PointerTarget?
+    {
         switch pane {
         case .nodes: return table?.target(at: point).map(PointerTarget.cluster)
-        case .time: return TimelineView(model, in: inside).target(at: point)
+        case .time:
+            let area: Rect = StatusLine(model.pictured, layout).leaving(inside)
+            return TimelineView(model, in: area).target(at: point)
         case .messages where model.selection.side == .messages:
             return MessagesView(context: model.sideContext).message(at: point, in: inside).map {
                 .cluster(.message($0))
@@ -73,7 +79,7 @@ extension RootView {
 
     private var table: NodeTableView? { model.layout.flatMap { NodeTableView(model.pictured, $0) } }
 
-    private var history: HistoryView { HistoryView(model: model, titleRow: nil) }
+    private var history: HistoryView { HistoryView(model, model.layout) }
 
     /// The position of the terminal's cursor: in the prompt if one is open, otherwise on the
     /// selection in the focused pane.

@@ -30,18 +30,11 @@ package struct RootView: View {
         view.render(on: &buffer, keeping: &panes)
         let opening = OpeningView(model, layout)
         opening?.render(hasTints: model.hasTints, on: &buffer)
-        HeadlineView(model: model.pictured, leavesRoomForTime: layout.hasTimeInHeadline)
+        let clock = ClockView(model: model)
+        let clockColumns: Int = layout.captions.y == layout.top.y ? clock.reservedColumns : 0
+        HeadlineView(model: model.pictured, clockColumns: clockColumns)
             .render(in: layout.captions, on: &buffer)
-        let movingHeadline: String? = movingHeadline(in: layout, on: buffer)
-        if layout.hasTimeInHeadline {
-            PauseBadge(model: model.pictured).renderTime(in: layout.badge, on: &buffer)
-        }
-        PauseBadge(model: model).render(in: layout.badge, on: &buffer)
-        if let table = view.table, model.preferences.showsHints {
-            let marks: DrawnMarks = panes.marks
-            panes.legend.follow(marks, under: movingHeadline)
-            panes.legend.render(for: table, room: marks.legendRoom, layout, on: &buffer)
-        }
+        if !model.preferences.isFigure { clock.render(in: layout.top, on: &buffer) }
         if layout.arrangement == .hall {
             LargeHeadline(model: model.pictured).render(in: layout.largeHeadline, on: &buffer)
             LargeHeadline.brighten(in: rect, on: &buffer)
@@ -51,16 +44,6 @@ package struct RootView: View {
         BottomLine(model: model, isOpening: opening?.offersKeys == true)
             .render(in: rect.row(rect.height - 1), on: &buffer)
         return view.table
-    }
-
-    /// The headline while the cluster plays, even if the screen is too short to show it.
-    private func movingHeadline(in layout: ScreenLayout, on buffer: borrowing ScreenBuffer)
-        -> String?
-    {
-        guard model.playback.runningCommentary != nil else { return nil }
-        return layout.captions.isEmpty
-            ? model.pictured.shownHeadline(model.l10n).text
-            : buffer.text(in: layout.captions.row(0))
     }
 
     private func renderTooSmall(in rect: Rect, on buffer: inout ScreenBuffer) {
@@ -77,7 +60,6 @@ package struct RootView: View {
             BottomLine(model: model).render(in: rect.row(rect.height - 1), on: &buffer)
         }
     }
-
 }
 
 /// A row with the names of the panes, for the arrangement that shows one pane at a time.

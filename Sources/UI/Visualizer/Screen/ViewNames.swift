@@ -3,8 +3,8 @@ import RaftSim
 import SideViews
 import TerminalUI
 
-/// The views' names, after the key that cycles through them. They have the row above the key bar,
-/// so they stay under the pointer however tall a view is.
+/// The views' names, followed by the key that cycles through them. They are the heading of History
+/// and of each side view, which all start in the same row, so they stay under the pointer.
 struct ViewNames {
     private struct Name {
         /// Nil for History.
@@ -13,59 +13,91 @@ struct ViewNames {
         let rect: Rect
     }
 
-    private var names: [Name] = []
-    private let key: String
+    @Shared private var model: Model
+    private let names: [Name]
     private let row: Rect
 
-    /// On a smaller screen, the names take a row only while the user looks at the views.
-    private static let roomy = Size(width: 100, height: 30)
     /// In a narrower row, only one blank parts the names.
-    private static let airyWidth = 80
+    private static let airyWidth = 90
+    private static let gap = 2
 
+    /// Where the other views are not offered, History has just its own name.
     init(_ model: Model, in row: Rect) {
+        _model = Shared(wrappedValue: model)
         self.row = row
-        key = model.preferences.keyMap.bindings(to: .nextView).first?.name ?? ""
-        let gap: Int = row.width >= Self.airyWidth ? 2 : 1
-        var x: Int = row.x + 1 + TextMetrics.width(key) + gap
-        for view: SideView? in [nil] + SideView.available(in: model.world) {
+        let all: [Name] = Self.names(in: row, model)
+        let hasAll: Bool = Self.areWanted(model) && Self.fit(all, in: row)
+        names = hasAll ? all : Array(all.prefix(1))
+    }
+
+    static func areOffered(in screen: Rect, _ model: Model) -> Bool {
+        let row: Rect = screen.withinMargins
+        return areWanted(model) && fit(names(in: row, model), in: row)
+    }
+
+    /// A lesson's page and a hall have no use for the names, until the user opens a view.
+    private static func areWanted(_ model: Model) -> Bool {
+        guard model.preferences.showsKeys else { return false }
+        switch model.selection.focus {
+        case .messages: return model.focusedPage?.focus.view == nil
+        case .history: return true
+        case .nodes, .log, .why, .time, .snapshots, .invariants:
+            let isGuided: Bool = model.isPresenting || model.lessonState.tour != nil
+            return !isGuided && model.arrangement != .hall
+        }
+    }
+
+    private static func fit(_ names: [Name], in row: Rect) -> Bool {
+        names.allSatisfy { $0.rect.maxX <= row.maxX }
+    }
+
+    private static func names(in row: Rect, _ model: Model) -> [Name] {
+        var x: Int = row.x + 1
+        let views: [SideView?] = [nil] + SideView.available(in: model.world)
+        return views.map { view in
             let text: String =
                 view.map { model.l10n.say(.member($0.rawValue, of: "view.short")) }
                 ?? model.l10n.say("screen.history")
             let width: Int = TextMetrics.width(text, glyphs: model.glyphs)
-            names.append(
-                Name(view: view, text: text, rect: Rect(x: x, y: row.y, width: width, height: 1)))
-            x += width + gap
+            defer { x += width + (row.width >= airyWidth ? gap : 1) }
+            return Name(view: view, text: text, rect: Rect(x: x, y: row.y, width: width, height: 1))
         }
-    }
-
-    /// Whether a screen is to have the names. A lesson's page and a hall have no use for them.
-    static func areShown(in screen: Rect, _ model: Model) -> Bool {
-        guard model.preferences.showsKeys else { return false }
-        let hasOwnView: Bool =
-            model.selection.focus == .messages && model.focusedPage?.focus.view == nil
-        let isFreePlay: Bool =
-            !model.isPresenting && model.lessonState.tour == nil && model.arrangement != .hall
-        let isRoomy: Bool = screen.width >= roomy.width && screen.height >= roomy.height
-        guard hasOwnView || model.selection.keepsViewNames || isFreePlay && isRoomy else {
-            return false
-        }
-        return ViewNames(model, in: screen.row(0)).names.allSatisfy { $0.rect.maxX <= screen.maxX }
     }
 
     /// Marks the side view if one is on the screen, and otherwise History.
-    func render(side: SideView, _ layout: ScreenLayout, on buffer: inout ScreenBuffer) {
-        buffer.write(" \(key)", .hintKey, .bold, in: row)
-        let hasSideView: Bool = layout.rect(of: .messages) != nil
-        let hasHistory: Bool = layout.rect(of: .history) != nil
+    /// - Parameter note: the view's own, for the right end of the row.
+    /// - Returns: the room that is left for the legend.
+    func render(note: String, _ layout: ScreenLayout, on buffer: inout ScreenBuffer) -> Rect {
+        let shown: SideView? = layout.rect(of: .messages) == nil ? nil : model.selection.side
+        let isFocused: Bool = model.selection.focus == (shown == nil ? .history : .messages)
+        let open: Modifiers = isFocused || shown != nil ? [.bold, .underlined] : .bold
         for name in names {
-            let isOpen: Bool = hasSideView ? name.view == side : hasHistory && name.view == nil
-            buffer.write(
-                name.text, isOpen ? .title : .textDim, isOpen ? [.bold, .underlined] : [],
-                in: name.rect)
+            let isOpen: Bool = name.view == shown
+            buffer.write(name.text, isOpen ? .text : .textDim, isOpen ? open : [], in: name.rect)
         }
+
+        let end: Int = names.last?.rect.maxX ?? row.x
+        var rest: Rect = row.dropFirst(columns: end - row.x + Self.gap).dropLast(columns: 1)
+        let noteWidth: Int = TextMetrics.width(note, glyphs: model.glyphs)
+        buffer.write(note, .textDim, in: rest.suffix(columns: noteWidth))
+        if !note.isEmpty { rest = rest.dropLast(columns: noteWidth + Self.gap) }
+        if let hint, hint.width(model.glyphs) <= rest.width {
+            hint.render(in: rest, on: &buffer)
+            rest = rest.dropFirst(columns: hint.width(model.glyphs))
+        }
+        return note.isEmpty ? rest : rest.prefix(columns: 0)
+    }
+
+    private var hint: StyledLine? {
+        guard names.count > 1, let key = model.preferences.keyMap.bindings(to: .nextView).first
+        else { return nil }
+        var line = StyledLine(key.name, .hintKey, .bold)
+        line.append(" " + model.l10n.say("status.nextView"), .hint)
+        return line
     }
 
     func target(at point: Point) -> PointerTarget? {
-        names.first { $0.rect.contains(point) }.map { .view($0.view) }
+        guard names.count > 1 else { return nil }
+        return names.first { $0.rect.contains(point) }.map { .view($0.view) }
     }
 }

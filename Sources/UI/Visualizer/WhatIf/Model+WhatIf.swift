@@ -8,7 +8,6 @@ extension Model {
     mutating func listEntries() {
         pause()
         selection.focus = .history
-        selection.isZoomed = selection.isZoomed || inside(of: .history)?.height ?? 0 < 8
         let entries: [PastEntry] = pastEntries()
         guard let latest = entries.last else {
             guard hasLaterEntries else { return showError(l10n.say("whatIf.nothingYet")) }

@@ -1,5 +1,5 @@
-import RaftSim
 import Narrators
+import RaftSim
 import TerminalUI
 import TestSupport
 import Testing
@@ -115,7 +115,7 @@ struct WhyTests {
 
     @Test("on a small screen, w zooms the pane and esc restores the layout")
     func zoom() {
-        var model = modelAfter("run until leader", size: Size(width: 80, height: 20))
+        var model = modelAfter("run until leader", size: Size(width: 80, height: 16))
         model.handle(.character("w"))
         #expect(model.selection.isZoomed && model.selection.focus == .why)
         model.handle(.escape)

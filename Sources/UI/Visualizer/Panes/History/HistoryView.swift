@@ -3,12 +3,25 @@ import Narrators
 import RaftSim
 import TerminalUI
 
-/// The History pane: the time and a sentence for each event, newest last, with a stripe in the
-/// color of the term. On request, a ladder has a lane for each node and shows messages as arrows.
+/// The History pane: the time and a sentence for each event, newest last, and then the next event.
+/// Only the current event and failures stand out. On request, a ladder has a lane for each node and
+/// shows messages as arrows.
 struct HistoryView: View {
     @Shared var model: Model
-    /// The pane's title row, which gets the names of the ladder's lanes.
-    let titleRow: Rect?
+    /// The title's rule, which gets the names of the ladder's lanes. Without one, they take a row.
+    private let titleRow: Rect?
+    /// Enough for the present time, which is the longest.
+    private let timeColumns: Int
+
+    private static let timeWidths = 6...8
+    private static let gap = 2
+
+    init(_ model: Model, _ layout: ScreenLayout?) {
+        _model = Shared(wrappedValue: model)
+        titleRow = layout?.slots.first { $0.pane == .history && $0.title == .rule }?.rect.row(0)
+        let width: Int = model.l10n.time(model.world.now).count
+        timeColumns = min(max(width, Self.timeWidths.lowerBound), Self.timeWidths.upperBound)
+    }
 
     /// Local messages belong to the deeper levels of detail.
     private var l10n: Localizer {
@@ -22,14 +35,14 @@ struct HistoryView: View {
 
     func render(in rect: Rect, on buffer: inout ScreenBuffer) {
         let parts = parts(in: rect)
-        if let titleRow { parts.ladder?.renderHeader(in: titleRow, on: &buffer) }
-        if model.isOpening, !parts.future.isEmpty, model.runner.narration.isEmpty {
-            // Nothing is past yet, so the forecast begins at the top.
-            return renderFuture(
-                parts.ladder, in: rect.prefix(rows: parts.future.height), on: &buffer)
-        }
-        renderPast(parts.ladder, in: parts.past, on: &buffer)
-        if !parts.future.isEmpty { renderFuture(parts.ladder, in: parts.future, on: &buffer) }
+        parts.ladder?.renderHeader(in: titleRow ?? rect.row(0), on: &buffer)
+        // Before the first event, the forecast begins at the top.
+        let startsWithFuture: Bool =
+            model.isOpening && !parts.future.isEmpty && model.runner.narration.isEmpty
+        let used: Int = startsWithFuture ? 0 : renderPast(parts.ladder, in: parts.past, on: &buffer)
+        let future: Rect = rect.below(parts.past.prefix(rows: used))
+            .prefix(rows: parts.future.height)
+        if !future.isEmpty { renderFuture(parts.ladder, in: future, on: &buffer) }
     }
 
     /// How the pane is divided. The ladder is shown when the pane has the focus or lists messages.
@@ -37,12 +50,11 @@ struct HistoryView: View {
         let hasLadder =
             model.wantsLadder && !model.input.isActionListOpen
             && (model.arrangement != .small || model.selection.isZoomed)
-        let future = futureRows(in: rect.height)
-        return (
-            hasLadder ? LadderView(model: model, width: rect.width) : nil,
-            rect.dropLast(rows: future),
-            rect.suffix(rows: future)
-        )
+        let start: Int = 1 + timeColumns + Self.gap
+        let ladder = hasLadder ? LadderView(model: model, start: start, width: rect.width) : nil
+        let body: Rect = rect.dropFirst(rows: ladder != nil && titleRow == nil ? 1 : 0)
+        let future = futureRows(in: body.height)
+        return (ladder, body.dropLast(rows: future), body.suffix(rows: future))
     }
 
     /// The visible lines of the past, top to bottom, and the area that they are drawn in.
@@ -53,13 +65,18 @@ struct HistoryView: View {
 
     /// The number of rows below *now*: the same whether playing or paused, so that nothing jumps.
     private func futureRows(in height: Int) -> Int {
-        guard model.playback.isForecastShown, height >= 3, !model.input.isActionListOpen else {
+        guard model.playback.isForecastShown, height >= 2, !model.input.isActionListOpen else {
             return 0
         }
-        return height >= 9 ? min(HistoryView.maxForecastRows, height / 4 - 1) : 1
+        // One row is enough, unless History is being studied.
+        guard model.wantsLadder else { return 1 }
+        return min(max(1, height / 4 - 1), HistoryView.maxForecastRows)
     }
 
-    private func renderPast(_ ladder: LadderView?, in body: Rect, on buffer: inout ScreenBuffer) {
+    /// - Returns: the number of rows that it has filled.
+    private func renderPast(_ ladder: LadderView?, in body: Rect, on buffer: inout ScreenBuffer)
+        -> Int
+    {
         let rows = model.visibleRows
         guard !rows.isEmpty || model.input.isActionListOpen else {
             let text =
@@ -72,8 +89,8 @@ struct HistoryView: View {
             if let mark {
                 render(chapter: mark.name, isSelected: false, in: body.row(0), on: &buffer)
             }
-            buffer.write("  \(text)", .textDim, in: body.row(mark == nil ? 0 : 1))
-            return
+            buffer.write(" \(text)", .textDim, in: body.row(mark == nil ? 0 : 1))
+            return mark == nil ? 1 : 2
         }
         let lines = HistoryLine.shown(of: model, rows: rows, in: body.height)
         let story = model.story
@@ -86,6 +103,7 @@ struct HistoryView: View {
                 render(row, of: story, isNow: isNow, ladder, in: body.row(index), on: &buffer)
             }
         }
+        return lines.count
     }
 
     /// An action is shown as its command, and a caption with the bar that it has above the table.
@@ -99,7 +117,7 @@ struct HistoryView: View {
             pen.put(
                 entry == model.selection.entry ? "\(buffer.glyphs.now)" : "", 1, .eventNow,
                 on: &buffer)
-            pen.right(time.map(shortTime) ?? "", 8, .textDim, on: &buffer)
+            pen.right(time.map(shortTime) ?? "", timeColumns, .textDim, on: &buffer)
             pen.put(isAction ? " :" : " \(buffer.glyphs.captionBar)", 3, .eventMark, on: &buffer)
             pen.put(model.label(of: entry), pen.remaining, .text, on: &buffer)
         }
@@ -110,7 +128,7 @@ struct HistoryView: View {
     private func render(
         chapter name: String, isSelected: Bool, in rect: Rect, on buffer: inout ScreenBuffer
     ) {
-        let pointer: String = isSelected ? "\(buffer.glyphs.now) " : ""
+        let pointer: String = isSelected ? "\(buffer.glyphs.now)" : " "
         buffer.put(
             "\(pointer)\(buffer.glyphs.mark) \(name)", at: rect.origin, style: .eventMark,
             modifiers: .bold,
@@ -125,11 +143,9 @@ struct HistoryView: View {
         let events = story.events
         let isSelected = number == model.selectedRow && model.selection.entry == nil
         var pen = TableRowWriter(rect)
-        pen.put(isNow || isSelected ? "\(buffer.glyphs.now)" : "", 1, .eventNow, on: &buffer)
-        pen.right(shortTime(row.time), 8, .textDim, on: &buffer)
-        let term = StyleRole.term(
-            model.timeline.roles.highestTerm(at: model.moves(ofRow: number).upperBound))
-        pen.put(" \(buffer.glyphs.leftHalf)", 3, term, on: &buffer)
+        pen.put(isSelected ? "\(buffer.glyphs.now)" : "", 1, .eventNow, on: &buffer)
+        pen.right(shortTime(row.time), timeColumns, .textDim, on: &buffer)
+        pen.skip(Self.gap)
         let viewModel = EventRowViewModel(row, of: events, l10n)
         if let ladder {
             ladder.render(viewModel, in: pen.take(ladder.lanesWidth), on: &buffer)
@@ -138,18 +154,26 @@ struct HistoryView: View {
         let area = pen.take(pen.remaining)
         let sentence = self.sentence(
             viewModel, row, of: events, columns: area.width, buffer.glyphs)
-        // Roles have no colors of their own: an election is shown in the color of its term.
-        let isElection = [.roleLeader, .roleCandidate, .rolePreCandidate].contains(viewModel.style)
-        buffer.write(sentence, isElection ? term : viewModel.style, isNow ? .bold : [], in: area)
+        let style: StyleRole = style(of: viewModel, standsOut: isNow || isSelected)
+        buffer.write(sentence, style, isNow ? .bold : [], in: area)
         if isSelected { buffer.overlay(rect, style: .selection) }
         markMatch(sentence, in: area, on: &buffer)
+    }
+
+    private func style(of row: EventRowViewModel, standsOut: Bool) -> StyleRole {
+        switch row.style {
+        case .invariantBroken: .invariantBroken
+        case .roleDown, .messageReplyNo, .linkCut: .messageReplyNo
+        default: standsOut || model.selection.focus == .history ? .text : .textDim
+        }
     }
 
     /// A time that fits its column: a long one loses decimals, and not its unit.
     private func shortTime(_ time: VirtualTime) -> String {
         let text: String = model.l10n.time(time)
-        guard text.count > 8, text.hasSuffix("s"), text.prefix(8).contains(".") else { return text }
-        let number: Substring = text.prefix(7)
+        guard text.count > timeColumns, text.hasSuffix("s"), text.prefix(timeColumns).contains(".")
+        else { return text }
+        let number: Substring = text.prefix(timeColumns - 1)
         return (number.hasSuffix(".") ? number.dropLast() : number) + "s"
     }
 
@@ -194,17 +218,15 @@ struct HistoryView: View {
                         ?? forecast.summary(under: model.world.options.rules, l10n)
                 }
             guard let text else { return }
-            buffer.put(
-                "  \(text)", at: body.origin,
-                style: .eventFuture, modifiers: .italic, maxWidth: body.width)
+            buffer.write(" \(text)", .textDim, in: body)
         }
         for (index, row) in forecast.rows.prefix(body.height).enumerated() {
-            let line = body.row(index)
-            var pen = TableRowWriter(line)
-            pen.put(
-                index == 0 ? "\(buffer.glyphs.next)" : "", 1, .eventFuture, on: &buffer)
-            pen.right(shortTime(row.time), 8, .eventFuture, on: &buffer)
-            pen.skip(3)
+            var pen = TableRowWriter(body.row(index))
+            pen.skip(1)
+            let label: String = index == 0 ? l10n.say("screen.nextEvent") : shortTime(row.time)
+            let labelColumns: Int = max(timeColumns, TextMetrics.width(label))
+            pen.right(label, labelColumns, .textDim, on: &buffer)
+            pen.skip(Self.gap)
             let viewModel = EventRowViewModel(row, of: forecast.events, l10n)
             if let ladder {
                 let lanes = pen.take(ladder.lanesWidth)
@@ -212,11 +234,9 @@ struct HistoryView: View {
                 buffer.paint(lanes, style: .eventFuture)
                 pen.skip(1)
             }
-            let label = TextMetrics.width(model.l10n.say("rows.next", ["sentence": ""]))
             let sentence = self.sentence(
-                viewModel, row, of: forecast.events, columns: pen.remaining - label, buffer.glyphs)
-            let text = model.l10n.say("rows.next", ["sentence": sentence])
-            pen.put(text, pen.remaining, .eventFuture, .italic, on: &buffer)
+                viewModel, row, of: forecast.events, columns: pen.remaining, buffer.glyphs)
+            pen.put(sentence, pen.remaining, .textDim, .italic, on: &buffer)
         }
     }
 }

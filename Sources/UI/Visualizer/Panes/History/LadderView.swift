@@ -1,5 +1,5 @@
-import RaftSim
 import Narrators
+import RaftSim
 import TerminalUI
 
 /// A lane for the clients and one for each node, with messages as arrows between them. It is shown
@@ -13,18 +13,19 @@ struct LadderView {
 
     let lanes: [Lane]
     let laneWidth: Int
+    /// The column at which the lanes begin, counted from the start of a row.
+    private let start: Int
     private let l10n: Localizer
 
-    /// The column at which the lanes begin, counted from the start of a row.
-    private static let start = 12
     /// The minimum number of columns left for sentences.
     private static let sentenceWidth = 36
     private static let laneWidths = 4...17
 
-    init?(model: Model, width: Int) {
+    init?(model: Model, start: Int, width: Int) {
+        self.start = start
         l10n = model.l10n
         let nodes = model.world.nodes.map { Lane.node($0.id) }
-        let room = width - LadderView.start - LadderView.sentenceWidth
+        let room = width - start - LadderView.sentenceWidth
         // The clients' lane is dropped first when space is short.
         for lanes in [[.clients] + nodes, nodes] where !nodes.isEmpty {
             let laneWidth = min(LadderView.laneWidths.upperBound, room / lanes.count)
@@ -43,9 +44,8 @@ struct LadderView {
         for lane in lanes {
             let name =
                 if case .node(let node) = lane { l10n.name(node) } else { l10n.say("screen.cl") }
-            let start = rect.x + LadderView.start + center(of: lane)
-            buffer.put(
-                name, at: Point(x: start, y: rect.y), style: .textDim, maxWidth: laneWidth - 1)
+            let x = rect.x + start + center(of: lane)
+            buffer.put(name, at: Point(x: x, y: rect.y), style: .textDim, maxWidth: laneWidth - 1)
         }
     }
 

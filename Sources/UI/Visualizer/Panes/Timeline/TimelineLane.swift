@@ -13,9 +13,10 @@ struct TimelineScale {
     let last: Int
     let lastMove: Int
     private let width: Int
-    /// The position at the right edge. It grows in steps, so that the lanes do not shift with every
-    /// frame.
+    /// The position at the right edge. It grows with the clock, so the past shrinks evenly.
     private let span: Int
+
+    private static let fewestMoves = 10
 
     init(_ model: Model, from start: Int, to end: Int) {
         let (history, tip) = (model.history, model.history.branch.tip)
@@ -25,9 +26,7 @@ struct TimelineScale {
         let showsFuture = model.playback.isForecastShown
         lastMove = showsFuture ? tip.moves : history.moves
         last = max(now, showsFuture ? isTimed ? tip.time.microseconds : tip.moves : 0)
-        var span = isTimed ? 100_000 : 10
-        while span < last { span += span / 10 }
-        self.span = span
+        span = max(last, isTimed ? 1 : Self.fewestMoves)
     }
 
     func x(of position: Int) -> Int { start + min(width - 1, position * width / span) }

@@ -7,25 +7,27 @@ struct KeyBar {
     private var places: [(hint: KeyHint, rect: Rect)] = []
     private let row: Rect
 
-    /// The keys of free play from left to right. `faster` stands for the speed, and `command` for
-    /// a caption. Those up to `help` stay clear of the last places if they can.
-    private static let order: [Action] = [
+    /// The keys of free play that never move, from left to right, if they have room. `faster`
+    /// stands for the speed.
+    private static let staying: [Action] = [
         .playOrPause, .stepForward, .stepBack, .tick, .faster, .propose, .fault, .help,
-        .why, .menu, .partition, .whatIf, .visitedBack, .command, .quit,
     ]
-    /// The same keys in the order in which they get their places.
+    /// All keys of free play in the order in which they get their places. `command` stands for a
+    /// caption.
     private static let priority: [Action] = [
-        .playOrPause, .stepForward, .help, .propose, .fault, .stepBack, .why, .quit, .tick,
-        .faster, .menu, .command, .partition, .whatIf, .visitedBack,
+        .playOrPause, .stepForward, .help, .propose, .fault, .partition, .why, .stepBack, .tick,
+        .quit, .faster, .menu, .command, .whatIf, .visitedBack,
     ]
-    /// Room for healing a partition and restarting a node.
-    private static let lastColumns = " H heal  X restart n1".count
+    /// In a narrower row, the keys don't name their nodes, and healing takes the partition's place.
+    private static let roomyWidth = 98
+    /// The room for restarting a node and, in a roomy row, for healing too.
+    private static let repairColumns = (narrow: 11, roomy: 22)
 
     init(_ hints: Hints, in row: Rect, _ model: Model) {
         self.row = row
         guard model.preferences.showsKeys else { return }
         switch hints {
-        case .usual(let last): placeUsual(last: last.compactMap { KeyHint($0, in: model) }, model)
+        case .usual(let last): placeUsual(last: last, model)
         case .actions(let actions, let labels):
             placeList(actions.uniqued().compactMap { KeyHint($0, label: labels[$0], in: model) })
         case .text: break
@@ -51,46 +53,71 @@ struct KeyBar {
         }
     }
 
-    private mutating func placeUsual(last: [KeyHint], _ model: Model) {
-        let mayStay: ArraySlice<Action> = Self.order.prefix { $0 != .why }
+    private var isRoomy: Bool { row.width >= Self.roomyWidth }
+
+    /// - Parameter last: the keys that the moment calls for. They end the row.
+    private mutating func placeUsual(last: [Action], _ model: Model) {
+        let healsInPlace: Bool = !isRoomy && last.contains(.healAll)
         var staying: [Action: KeyHint] = [:]
-        var yielding: [Action: KeyHint] = [:]
-        var (room, roomToStay) = (columns, row.width - Self.lastColumns)
+        var yielding: [KeyHint] = []
+        let mainKeys: [KeyHint] = [Action.partition, .why].compactMap { hint(for: $0, model) }
+        let kept: Int = mainKeys.reduce(0) { $0 + $1.width }
+        let repairs: Int = isRoomy ? Self.repairColumns.roomy : Self.repairColumns.narrow
+        var room: Int = columns - kept - repairs
         for action in Self.priority {
-            guard let hint = Self.hint(for: action, model), hint.width <= room else { continue }
-            room -= hint.width
-            if mayStay.contains(action), hint.width <= roomToStay {
-                roomToStay -= hint.width
+            let isHeal: Bool = healsInPlace && action == .partition
+            guard let hint = hint(for: isHeal ? .healAll : action, model) else { continue }
+            if Self.staying.contains(action), hint.width <= room {
+                room -= hint.width
                 staying[action] = hint
             } else {
-                yielding[action] = hint
+                yielding.append(hint)
             }
         }
-        for hint in Self.order.compactMap({ staying[$0] }) { append(hint, at: end) }
+        for hint in Self.staying.compactMap({ staying[$0] }) { append(hint, at: end) }
 
         var limit: Int = row.x + columns
         var ending: [KeyHint] = []
-        for hint in last where limit - hint.width >= end {
+        for action in last where !healsInPlace || action != .healAll {
+            let start: Int = end + (Self.isMinor(action, model) ? kept : 0)
+            guard let hint = hint(for: action, model), limit - hint.width >= start else { continue }
             limit -= hint.width
             ending.append(hint)
         }
-        for hint in Self.order.compactMap({ yielding[$0] }) {
-            guard !ending.contains(where: { $0.target == hint.target }) else { continue }
-            guard end + hint.width <= limit else { break }
-            append(hint, at: end)
+        let others: [KeyHint] = yielding.filter { hint in
+            !ending.contains { $0.target == hint.target }
         }
-        let repairs: [PointerTarget] = [.action(.healAll), .action(.undo)]
-        let others: [KeyHint] = ending.filter { !repairs.contains($0.target) }
-        for hint in others + ending.filter({ repairs.contains($0.target) }) {
+        placeYielding(others, before: limit)
+        for hint in Self.moving([.healAll, .undo], toEndOf: ending) {
             append(hint, at: max(limit, end))
         }
     }
 
-    private static func hint(for action: Action, _ model: Model) -> KeyHint? {
+    /// Whether one of the last keys matters less than the partition and `w`.
+    private static func isMinor(_ action: Action, _ model: Model) -> Bool {
+        action == .visitedBack || action == .back && KeyLabels(model: model).onlyDeselects
+    }
+
+    private mutating func placeYielding(_ hints: [KeyHint], before limit: Int) {
+        var room: Int = limit - end
+        let fitting: [KeyHint] = hints.filter { hint in
+            room -= hint.width
+            return room >= 0
+        }
+        for hint in Self.moving([.quit], toEndOf: fitting) { append(hint, at: end) }
+    }
+
+    private static func moving(_ actions: [Action], toEndOf hints: [KeyHint]) -> [KeyHint] {
+        let targets: [PointerTarget] = actions.map(PointerTarget.action)
+        return hints.filter { !targets.contains($0.target) }
+            + hints.filter { targets.contains($0.target) }
+    }
+
+    private func hint(for action: Action, _ model: Model) -> KeyHint? {
         switch action {
         case .faster: KeyHint.speed(in: model)
         case .command: KeyHint.caption(in: model)
-        default: KeyHint(action, in: model)
+        default: KeyHint(action, namesNode: isRoomy, in: model)
         }
     }
 

@@ -11,14 +11,16 @@ struct KeyHint {
     private let label: String
     private let isEnabled: Bool
 
-    /// - Parameter label: for an action that doesn't have its usual meaning.
+    /// - Parameters:
+    ///   - label: for an action that doesn't have its usual meaning.
+    ///   - namesNode: whether there is room to say which node the action applies to.
     /// - Returns: nil if the action has no key, or never applies to this kind of cluster.
-    init?(_ action: Action, label: String? = nil, in model: Model) {
+    init?(_ action: Action, label: String? = nil, namesNode: Bool = true, in model: Model) {
         let actsOnWatchedCluster: Bool = action.row.group == .cluster && !model.takesCommands
         guard !actsOnWatchedCluster, model.backend.refusal(of: action, model.l10n) == nil,
             let binding = model.preferences.keyMap.bindings(to: action).first
         else { return nil }
-        let labels = KeyLabels(model: model)
+        let labels = KeyLabels(model: model, namesNodes: namesNode)
         self.init(
             .action(action), key: binding.name, label: label ?? labels.label(for: action),
             reserving: label == nil ? labels.reservedWidth(for: action) : 0,

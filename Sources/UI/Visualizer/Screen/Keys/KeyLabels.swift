@@ -5,6 +5,7 @@ import TerminalUI
 /// The words beside the keys of the key bar.
 struct KeyLabels: ModelLocalizing {
     @Shared var model: Model
+    var namesNodes = true
 
     /// The width of an action's longest label in this cluster, so that its place can stay the same.
     func reservedWidth(for action: Action) -> Int {
@@ -12,8 +13,8 @@ struct KeyLabels: ModelLocalizing {
         let other: String =
             switch action {
             case .playOrPause: say("status.pause")
-            case .propose: say("status.propose", ["node": longest])
-            case .fault: say("status.crash", ["target": longest])
+            case .propose where namesNodes: say("status.propose", ["node": longest])
+            case .fault where namesNodes: say("status.crash", ["target": longest])
             default: ""
             }
         let all: [String] = [other, ActionFormatter(l10n).hint(action), label(for: action)]
@@ -35,6 +36,7 @@ struct KeyLabels: ModelLocalizing {
         case .nextStop where model.lessonState.tour != nil:
             return say(model.lessonState.hasLeftTour ? "status.toTheTour" : "status.skipPage")
         case .back where model.why.path.leads(to: model.selectedRow): return say("why.back")
+        case .back where !namesNodes && onlyDeselects: return say("status.clear")
         case .back:
             return model.stepBeforeAnswer.map { say("status.backToStep", ["step": $0]) }
                 ?? model.wayOut
@@ -43,6 +45,13 @@ struct KeyLabels: ModelLocalizing {
         case .present: return say("status.endOfPresenting")
         default: return ActionFormatter(l10n).hint(action)
         }
+    }
+
+    /// Whether going back has nothing to undo but the choice of a node.
+    var onlyDeselects: Bool {
+        guard model.selectedNode != nil, model.stepBeforeAnswer == nil else { return false }
+        var inner: Selection = model.selection
+        return !inner.stepOut()
     }
 
     /// The label for continuing the script. It is padded to its widest form, so that the keys after
@@ -68,6 +77,8 @@ struct KeyLabels: ModelLocalizing {
             if case .node(let id) = node { l10n.name(id) } else { "\(node)" }
         }
         return switch action.command(in: model) {
+        case .crash where !namesNodes, .restart where !namesNodes, .propose where !namesNodes:
+            ActionFormatter(l10n).hint(action)
         case .message(let message, .drop): say("status.drop", ["value": message])
         case .message(let message, .deliver): say("status.deliver", ["value": message])
         case .crash(let node, _, _): say("status.crash", ["target": name(node)])

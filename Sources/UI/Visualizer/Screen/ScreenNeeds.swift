@@ -1,0 +1,79 @@
+import RaftSim
+import Scenes
+import TerminalUI
+
+/// What the layout has to find room for.
+struct ScreenNeeds {
+    var nodes: Int
+    /// Groups of nodes between which no message passes.
+    var groups = 1
+    var captionRows = 0
+    var focus = PaneName.nodes
+    var isZoomed = false
+    var hasFullLegend = false
+    var lesson: LessonExtent?
+    var page: PageFocus?
+    /// Whether it shows a lesson, with or without a `focus` on its pages, and not free play.
+    var isLesson = false
+    /// Whether the tour's text takes the place of the headline.
+    var isTour = false
+    /// Whether History or the side view may have the views' names as its heading.
+    var hasViewNames = false
+    /// Whether a card, a filter or the list of actions has changed what History shows.
+    var isHistoryReplaced = false
+    /// Whether History lists more than the main events, and so has to name its level of detail.
+    var isHistoryDetailed = false
+    var isActionListOpen = false
+    /// Whether anything has happened. Until then, the timeline's rows stay blank.
+    var hasEvents = true
+    /// Whether it is for a figure, which can have as many rows as it needs.
+    var isFigure = false
+    /// Whether a focused page has the timeline; nil without one.
+    var wantsTimeline: Bool?
+    /// The size that the side view's diagram needs, whether or not that view is shown.
+    var sideDiagram: Size?
+
+    var isTableFocused: Bool { focus == .nodes || focus == .log }
+
+    /// Whether the page's focus has opened the side view.
+    var hasPageView: Bool { focus == .messages && page?.view != nil }
+
+    /// Whether History needs a title even where its row is scarce.
+    var needsHistoryTitle: Bool { focus != .nodes || isHistoryReplaced || isHistoryDetailed }
+
+    /// Whether a page has a line below the nodes. All pages of its lesson keep that row.
+    var hasFootnote: Bool {
+        let fields: Set<PageFocus.Field>? =
+            hasPageView ? page?.fields : lesson?.fields ?? page?.fields
+        return fields?.isDisjoint(with: [.client, .config]) == false
+    }
+}
+
+extension ScreenNeeds {
+    init(of model: Model, in screen: Rect) {
+        let pictured: Model = model.pictured
+        let page: FocusedPage? = model.focusedPage
+        nodes = model.world.nodes.count
+        groups = pictured.lessonViewpoint.rowGroups(in: pictured.world).count
+        captionRows = CaptionView.rows(model, in: model.size)
+        focus = model.selection.focus
+        isZoomed = model.selection.isZoomed
+        hasFullLegend = model.preferences.hasFullLegend
+        lesson = model.lessonExtent
+        self.page = page?.focus
+        // A film keeps the rows of its focused pages in between them.
+        let hasFocus: Bool =
+            model.preferences.isExport ? model.lessonState.lastFocus != nil : page != nil
+        isLesson = model.isPresenting || hasFocus
+        isTour = model.lessonState.tour != nil
+        hasViewNames = ViewNames.areOffered(in: screen, model)
+        isActionListOpen = model.input.isActionListOpen
+        let mayHaveCard: Bool = focus == .log || focus == .nodes && model.selection.isNodeLookedAt
+        isHistoryReplaced = mayHaveCard || isActionListOpen || !model.filter.isEmpty
+        isHistoryDetailed = model.playback.detail > .story
+        hasEvents = model.history.tipMoves > 0
+        isFigure = model.preferences.isFigure
+        wantsTimeline = page?.shows(.timeline) ?? (isFigure || isTour ? false : nil)
+        sideDiagram = model.selection.side.diagramSize(in: model.world)
+    }
+}
