@@ -4,32 +4,17 @@ import Testing
 @testable import TerminalUI
 
 struct ShippedThemeTests {
-    private func resolved(_ name: String) throws -> (theme: Theme, problems: [ThemeProblem]) {
-        var sources: [TOMLTable] = []
-        var next: String? = name
-        while let current = next, let found = BuiltInThemes.all.first(where: { $0.name == current })
-        {
-            sources.append(TOMLTable.valid(found.toml))
-            next = sources.last?["inherits"]?.text
-        }
-        return Theme.resolve(sources[0], inheriting: Array(sources.dropFirst()))
-    }
-
     @Test("every built-in theme is valid and has the name of its file")
-    func problems() throws {
+    func problems() {
         for (name, _) in BuiltInThemes.all {
-            let (theme, problems) = try resolved(name)
+            let (theme, problems) = Theme.shipped(name)
             #expect(problems == [])
             #expect(theme.name == name)
         }
     }
 
-    /// Roles that are drawn as lines and shapes, or whose meaning is also given in words.
-    private static let quiet: Set<StyleRole> = [
-        .border, .scrollbar, .progressRest, .textDim, .hint, .roleLearner, .logMissing,
-        .logSnapshot, .messageHeartbeat, .eventFuture, .logApplied, .logBoundary, .timer, .timerLow,
-        .timerMid,
-    ]
+    /// Roles that are drawn as lines and shapes, never as words.
+    private static let lines: Set<StyleRole> = [.border, .scrollbar, .progressRest, .logMissing]
     /// The style roles that views use as overlays.
     private static let overlays: [StyleRole?] = [nil, .selection, .menu, .match]
 
@@ -43,13 +28,13 @@ struct ShippedThemeTests {
 
     @Test(
         "text has enough contrast with every background that it is drawn on",
-        arguments: BuiltInThemes.all.map(\.name).filter { $0 != "mono" },
+        arguments: Theme.colored,
         [ColorDepth.trueColor, .colors256])
     func contrast(name: String, depth: ColorDepth) throws {
-        let theme = try resolved(name).theme
+        let theme = Theme.shipped(name).theme
         let isHigh = theme.accessibility.isHighContrast
         for role in StyleRole.allCases where role != .background {
-            let needed = isHigh ? 7 : Self.quiet.contains(role) ? 3 : 4.5
+            let needed = isHigh ? 7 : Self.lines.contains(role) ? 3 : 4.5
             for overlay in Self.overlays {
                 var cell = Cell(scalar: "x", width: 1, style: role)
                 cell.overlay = overlay
@@ -72,8 +57,8 @@ struct ShippedThemeTests {
     @Test(
         "with 16 or 8 colors, no text has the color of its background",
         arguments: BuiltInThemes.all.map(\.name), [ColorDepth.colors16, .colors8])
-    func few(name: String, depth: ColorDepth) throws {
-        let theme = try resolved(name).theme
+    func few(name: String, depth: ColorDepth) {
+        let theme = Theme.shipped(name).theme
         let other: Theme.Kind = theme.kind == .dark ? .light : .dark
         for shown in [theme, theme.fitted(to: other)] {
             for role in StyleRole.allCases where role != .background {
@@ -103,10 +88,10 @@ struct ShippedThemeTests {
 
     @Test(
         "roles, replies and terms are distinguishable for every color vision a theme supports",
-        arguments: BuiltInThemes.all.map(\.name).filter { $0 != "mono" },
+        arguments: Theme.colored,
         [ColorDepth.trueColor, .colors256])
     func colorVision(name: String, depth: ColorDepth) throws {
-        let theme = try resolved(name).theme
+        let theme = Theme.shipped(name).theme
         let visions: [ColorVision?] = [nil] + theme.accessibility.colorVisions
         #expect(name.hasPrefix("cvd") == false || visions.count == 4)
         let limit = visions.count > 1 ? Self.promised : Self.usual
@@ -136,25 +121,22 @@ struct ShippedThemeTests {
 
     @Test(
         "text on every fill and plate has the contrast that the theme promises",
-        arguments: BuiltInThemes.all.map(\.name).filter { $0 != "mono" },
+        arguments: Theme.colored,
         [ColorDepth.trueColor, .colors256])
     func fills(name: String, depth: ColorDepth) throws {
-        let theme = try resolved(name).theme
+        let theme = Theme.shipped(name).theme
         let cards: [StyleRole] = [.roleLeader, .roleCandidate]
         let others: [StyleRole] = [
-            .rolePreCandidate, .messageReplyOK, .messageReplyNo, .logConflict,
+            .rolePreCandidate, .messageReplyOK, .messageReplyNo, .logConflict, .messageVote,
+            .notice, .messageSnapshot, .messageDelayed, .logUncommitted,
         ]
         var cells: [Cell] = (StyleRole.logTerms + cards + others + [.messageLost]).flatMap { role in
             [Modifiers.pale, .deep, .bright].map {
                 Cell(scalar: "1", width: 1, style: role, modifiers: $0)
             }
         }
-        // The colors of further rivals are used only at full strength.
-        for role in [StyleRole.messageVote, .notice] {
-            cells.append(Cell(scalar: "1", width: 1, style: role, modifiers: .bright))
-        }
         for plate in StyleRole.plates {
-            for role in StyleRole.logTerms + [.text, .textDim, .messageLost, .roleDown] {
+            for role in StyleRole.allCases {
                 cells.append(Cell(scalar: "1", width: 1, style: role))
                 cells[cells.count - 1].overlay = plate
             }
@@ -173,7 +155,7 @@ struct ShippedThemeTests {
         arguments: ["default-dark", "cvd-dark", "high-contrast"],
         [ColorDepth.trueColor, .colors256])
     func brightness(name: String, depth: ColorDepth) throws {
-        let theme = try resolved(name).theme
+        let theme = Theme.shipped(name).theme
         func light(_ role: StyleRole, _ fill: Modifiers) throws -> Double {
             let cell = Cell(scalar: " ", width: 1, style: role, modifiers: fill)
             return try #require(
@@ -187,9 +169,9 @@ struct ShippedThemeTests {
 
     @Test(
         "neighboring terms differ at every depth, also as fills",
-        arguments: BuiltInThemes.all.map(\.name).filter { $0 != "mono" })
+        arguments: Theme.colored)
     func neighbors(name: String) throws {
-        let theme = try resolved(name).theme
+        let theme = Theme.shipped(name).theme
         for term in 1...8 {
             let cells = [term, term + 1].map {
                 Cell(scalar: "1", width: 1, style: .term($0), modifiers: .deep)
@@ -230,9 +212,9 @@ struct ShippedThemeTests {
         #expect(fill.red < fill.green && fill.green < fill.blue, "its fill has its own hue")
     }
 
-    @Test("a theme paints its background only if the terminal's is of the opposite kind")
-    func fitted() throws {
-        let dark = try resolved("default-dark").theme
+    @Test("a theme keeps a background of its own kind, and paints over one of the opposite kind")
+    func fitted() {
+        let dark = Theme.shipped("default-dark").theme
         let blank = Cell(scalar: " ", width: 1, style: .background)
         for depth in ColorDepth.allCases {
             #expect(dark.fitted(to: .dark).style(of: blank, depth: depth).background == .default)
@@ -241,14 +223,36 @@ struct ShippedThemeTests {
         #expect(painted.style(of: blank, depth: .trueColor).background == dark.paper.background)
         #expect(painted.style(of: blank, depth: .colors8).background == .indexed(0))
         #expect(painted.style(of: blank, depth: .mono) == dark.style(of: blank, depth: .mono))
-        let mono = try resolved("mono").theme
+        let mono = Theme.shipped("mono").theme
         #expect(mono.fitted(to: .light) == mono)
     }
 
+    @Test("a theme with colors paints a background that is unknown", arguments: Theme.colored)
+    func unknownBackground(name: String) {
+        let theme: Theme = Theme.shipped(name).theme.fitted(to: nil)
+        for depth in ColorDepth.allCases where depth != .mono {
+            for role in StyleRole.allCases {
+                let style: Style = theme.style(role, at: depth)
+                #expect(style.foreground != .default, "\(role) \(depth)")
+                #expect(style.background != .default, "\(role) \(depth)")
+            }
+        }
+    }
+
+    @Test("the mono theme looks the same on every terminal, and paints nothing")
+    func monoTheme() {
+        let theme: Theme = Theme.shipped("mono").theme.fitted(to: nil)
+        for depth in ColorDepth.allCases {
+            for role in StyleRole.allCases {
+                #expect(theme.style(role, at: depth) == theme.style(role, at: .mono), "\(role)")
+            }
+        }
+    }
+
     @Test("without color, roles with different meanings still look different")
-    func mono() throws {
+    func mono() {
         for (name, _) in BuiltInThemes.all {
-            let theme = try resolved(name).theme
+            let theme = Theme.shipped(name).theme
             let looks = { (role: StyleRole) in theme.style(for: role, depth: .mono).modifiers }
             let roles: [StyleRole] = [
                 .roleLeader, .roleCandidate, .rolePreCandidate, .roleFollower,

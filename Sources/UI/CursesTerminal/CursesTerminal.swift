@@ -14,7 +14,7 @@ package struct CursesTerminal: Terminal {
     package private(set) var lastFrameBytes = 0
     /// Whether color numbers are RGB values rather than palette indexes.
     private let isDirect: Bool
-    private var background: Theme.Kind
+    private var background: Theme.Kind?
     /// The theme as requested; `theme` is the same one adapted to the background.
     private var requestedTheme = Theme.plain
     private var theme = Theme.plain
@@ -41,13 +41,13 @@ package struct CursesTerminal: Terminal {
         package var staysOnScreen: Bool
         /// Whether the terminal reports when its background turns dark or light (mode 2031).
         package var reportsBackground: Bool
-        /// Whether the terminal's own background is dark or light.
-        package var background: Theme.Kind
+        /// Whether the terminal's own background is dark or light; nil if that is unknown.
+        package var background: Theme.Kind?
 
         package init(
             color: ColorChoice, glyphs: Glyphs = .unicode, usesMouse: Bool = true,
             isSynchronized: Bool = false, staysOnScreen: Bool = false,
-            tellsBackground: Bool = false, background: Theme.Kind = .dark
+            tellsBackground: Bool = false, background: Theme.Kind? = nil
         ) {
             self.color = color
             self.glyphs = glyphs

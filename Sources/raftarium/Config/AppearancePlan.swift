@@ -27,7 +27,13 @@ struct AppearancePlan {
         config.usesMouse.map { .configured($0) } ?? .init(true, say("cli.why.usual"))
     }
 
+    /// The background for which the theme is chosen.
     var background: AppearanceDecision<Theme.Kind> {
+        knownBackground ?? .init(.dark, say("cli.why.nothingTells"))
+    }
+
+    /// Nil if neither the terminal nor the environment reports it. The theme then paints its own.
+    var knownBackground: AppearanceDecision<Theme.Kind>? {
         if let color = replies.background, let kind = Theme.Kind(background: color),
             let (red, green, blue) = color.components
         {
@@ -38,7 +44,7 @@ struct AppearancePlan {
         if let variable, let kind = Theme.Kind(colorFGBG: variable) {
             return .init(kind, say("cli.why.is", ["name": "COLORFGBG", "value": variable]))
         }
-        return .init(.dark, say("cli.why.nothingTells"))
+        return nil
     }
 
     var theme: AppearanceDecision<String> {

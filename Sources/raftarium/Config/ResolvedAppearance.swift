@@ -81,7 +81,7 @@ struct ResolvedAppearance {
         CursesTerminal.Options(
             color: plan.color.value, glyphs: plan.glyphs.value, usesMouse: plan.usesMouse.value,
             isSynchronized: plan.isSynchronized.value, staysOnScreen: staysOnScreen,
-            tellsBackground: replies.reportsBackground, background: plan.background.value)
+            tellsBackground: replies.reportsBackground, background: plan.knownBackground?.value)
     }
 
     /// The theme to show: the chosen one or, if that is broken, the default for the background.

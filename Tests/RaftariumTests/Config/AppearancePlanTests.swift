@@ -57,6 +57,15 @@ struct AppearancePlanTests {
         #expect(plan { $0.environment["COLORFGBG"] = "15;default" }.theme.value == "default-dark")
     }
 
+    @Test("the background is unknown unless the terminal or COLORFGBG reports it")
+    func unknownBackground() {
+        #expect(plan { _ in }.knownBackground?.value == nil)
+        #expect(plan { $0.environment["COLORFGBG"] = "15;default" }.knownBackground?.value == nil)
+        #expect(plan { $0.environment["COLORFGBG"] = "15;0" }.knownBackground?.value == .dark)
+        let white = Color.rgb(255, 255, 255)
+        #expect(plan { $0.replies.background = white }.knownBackground?.value == .light)
+    }
+
     @Test("symbols fall back to ASCII if the locale, terminal or character widths require it")
     func glyphs() {
         #expect(plan { _ in }.glyphs.value == .unicode)

@@ -2,7 +2,11 @@
 struct ColorMixer {
     private let isDark: Bool
     private let paper: Theme.Paper
+    private let chosen: ChosenFills
     private let isIndexed: Bool
+    /// Whether a role's own color is its deep fill. Deriving one evens out lightness, by which a
+    /// color-blind reader tells colors apart, and a light theme's colors are dark already.
+    private let keepsDarkColors: Bool
     /// The contrast that the theme promises for text.
     private let leastContrast: Double
     private let palePercent: Int
@@ -17,11 +21,13 @@ struct ColorMixer {
 
     init(
         _ kind: Theme.Kind, _ accessibility: Theme.Accessibility, _ paper: Theme.Paper,
-        isIndexed: Bool
+        _ chosen: ChosenFills, isIndexed: Bool
     ) {
         isDark = kind == .dark
         self.paper = paper
+        self.chosen = chosen
         self.isIndexed = isIndexed
+        keepsDarkColors = kind == .light && !accessibility.colorVisions.isEmpty
         leastContrast = accessibility.isHighContrast ? 7 : 4.5
         palePercent = isDark ? 24 : 16
     }
@@ -30,18 +36,17 @@ struct ColorMixer {
     func pair(_ fill: Fill, of color: Color, for role: StyleRole, shownAs shown: Color)
         -> DerivedColors.Pair
     {
+        let ground: Color
         switch fill {
         case .pale:
-            let ground: Color = pale(color, for: role)
+            ground = pale(color, for: role)
             return DerivedColors.Pair(ground: ground, text: readable(shown, on: ground))
-        case .deep: return DerivedColors.Pair(ground: deep(color), text: nearest(Self.white))
+        case .deep:
+            ground = chosen.deep[color].map(nearest) ?? (keepsDarkColors ? shown : deep(color))
         case .bright:
-            let ground: Color = isDark ? shown : keepingHue(bright(color), under: Self.black)
-            // A user's dark theme may have a role whose color is not light.
-            let isLight: Bool = ground.contrast(to: Self.black) > ground.contrast(to: Self.white)
-            return DerivedColors.Pair(
-                ground: ground, text: nearest(isLight ? Self.black : Self.white))
+            ground = chosen.bright[color].map(nearest) ?? (isDark ? shown : bright(color))
         }
+        return DerivedColors.Pair(ground: ground, text: text(on: ground, as: fill))
     }
 
     /// A text color, moved toward white or black as far as the promised contrast requires.
@@ -50,11 +55,18 @@ struct ColorMixer {
         let wanted: Color = color?.components == nil ? nearest(paper.text) : color ?? paper.text
         let extreme: Color = isDark ? Self.white : Self.black
         var text: Color = wanted
-        for percent in stride(from: 20, through: 100, by: 20)
-        where text.contrast(to: ground) < leastContrast {
+        for percent in stride(from: 20, through: 100, by: 20) {
+            guard text.contrast(to: ground) < leastContrast else { break }
             text = nearest(extreme.blended(percent, into: wanted))
         }
         return text
+    }
+
+    /// White on a deep fill and black on a bright one, unless the theme's color needs the other.
+    private func text(on ground: Color, as fill: Fill) -> Color {
+        let withWhite: Double = ground.contrast(to: Self.white)
+        if fill == .deep, withWhite >= leastContrast { return nearest(Self.white) }
+        return nearest(ground.contrast(to: Self.black) > withWhite ? Self.black : Self.white)
     }
 
     private func pale(_ color: Color, for role: StyleRole) -> Color {
@@ -70,7 +82,10 @@ struct ColorMixer {
             return keepingHue(deep(color).blended(45, into: Self.black), under: Self.white)
         default:
             let tint: Color = color.blended(palePercent, into: paper.background)
-            return isDark || !color.isColorful ? nearest(tint) : keepingHue(tint, under: Self.black)
+            if !isDark, color.isColorful { return keepingHue(tint, under: Self.black) }
+            // The darkest yellow among the 256 colors is too light for text at 7:1.
+            let isTooLight: Bool = isDark && nearest(tint).contrast(to: Self.white) < leastContrast
+            return isTooLight ? nearestGray(tint) : nearest(tint)
         }
     }
 
@@ -86,8 +101,8 @@ struct ColorMixer {
 
     /// The colors of a light theme are dark, because they are meant for text.
     private func bright(_ color: Color) -> Color {
-        (color.isColorful ? color.scaled(to: 255) : color).blended(
-            color.isColorful ? 55 : 25, into: Self.white)
+        guard color.isColorful else { return nearest(color.blended(25, into: Self.white)) }
+        return keepingHue(color.scaled(to: 255).blended(55, into: Self.white), under: Self.black)
     }
 
     // MARK: The 256 colors
@@ -151,7 +166,7 @@ extension Color {
     }
 
     /// The contrast ratio as WCAG defines it, from 1 to 21.
-    fileprivate func contrast(to other: Color) -> Double {
+    func contrast(to other: Color) -> Double {
         let one: Double = luminance + 0.05
         let another: Double = other.luminance + 0.05
         return one > another ? one / another : another / one

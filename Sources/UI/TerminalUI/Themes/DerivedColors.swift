@@ -16,13 +16,14 @@ struct DerivedColors: Equatable, Sendable {
         StyleRole.logTerms + StyleRole.plates + [
             .roleLeader, .roleCandidate, .rolePreCandidate, .rolePaused, .messageVote, .notice,
             .messageReplyOK, .messageReplyNo, .messageSnapshot, .messageLost, .messageDelayed,
-            .logConflict, .logSnapshot, .linkCut, .textDim,
+            .logConflict, .logSnapshot, .logUncommitted, .linkCut, .textDim,
         ]
     /// The roles of the text on a plate. Any other gets the plate's own text color.
     private static let rolesOnPlates: [StyleRole] =
         StyleRole.logTerms + [
             .text, .textDim, .logUncommitted, .roleDown, .roleLearner, .rolePaused, .messageLost,
-            .noticeWarning, .roleCandidate, .messageVote, .notice,
+            .noticeWarning, .roleLeader, .roleCandidate, .rolePreCandidate, .messageVote, .notice,
+            .messageReplyOK, .messageReplyNo, .logConflict,
         ]
 
     /// - Parameters:
@@ -61,12 +62,5 @@ struct DerivedColors: Equatable, Sendable {
     func colors(of role: StyleRole, on plate: StyleRole) -> Pair? {
         let pairs: [Pair] = plates[plate == StyleRole.plates[0] ? 0 : 1]
         return pairs.isEmpty ? nil : pairs[Int(role.rawValue)]
-    }
-}
-
-extension Style {
-    /// The color by which a reader knows it; nil if that is the terminal's own, which is unknown.
-    fileprivate var ownColor: Color? {
-        [background, foreground].first { $0?.components != nil } ?? nil
     }
 }

@@ -61,8 +61,9 @@ package struct Modifiers: OptionSet, Hashable, Sendable {
 package enum Fill: UInt8, CaseIterable, Sendable {
     /// A tint behind text in the role's own color. Below 256 colors, there is none.
     case pale = 1
-    /// A dark, saturated color behind white text. Below 256 colors, this is reverse video.
+    /// The darker of the two solid fills, usually behind white text.
     case deep
-    /// A light color behind black text. Below 256 colors, this is reverse video too.
+    /// The lighter one, usually behind black text. With 8 colors it is the same as `deep`, and
+    /// without colors both are reverse video.
     case bright
 }

@@ -27,6 +27,9 @@ package struct Style: Hashable, Sendable {
             && modifiers.union(other.modifiers).isDisjoint(with: seen)
     }
 
+    /// The color by which a reader knows it; nil if that is the terminal's own, which is unknown.
+    var ownColor: Color? { background?.components == nil ? foreground?.known : background }
+
     /// The style for part of a shape: in the background color if there is one, and without the
     /// modifiers that would break it apart.
     var asShape: Style {
@@ -56,6 +59,8 @@ extension Style {
 }
 
 extension Color {
+    fileprivate var known: Color? { self == .default ? nil : self }
+
     /// Black on light colors and white on dark ones.
     fileprivate var opposite: Color {
         Theme.Kind(background: self) == .light ? .indexed(0) : .indexed(7)

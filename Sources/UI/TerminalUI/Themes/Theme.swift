@@ -12,20 +12,29 @@ package struct Theme: Equatable, Sendable {
     package let accessibility: Accessibility
     /// The text and background colors that the theme assumes when it uses the terminal's own.
     package let paper: Paper
+    /// Whether it uses any color at all.
+    package let hasColors: Bool
     /// One table for each depth, with one style for each role, in the order of the cases.
     let styles: [[Style]]
+    private let chosenFills: ChosenFills
     private let exactFills: DerivedColors
     private let indexedFills: DerivedColors
 
     /// - Parameter styles: each role's own style at each depth; `style(of:depth:)` combines them.
-    init(name: String, kind: Kind, accessibility: Accessibility, paper: Paper, styles: [[Style]]) {
+    init(
+        name: String, kind: Kind, accessibility: Accessibility, paper: Paper, styles: [[Style]],
+        chosenFills: ChosenFills
+    ) {
         self.name = name
         self.kind = kind
         self.accessibility = accessibility
         self.paper = paper
         self.styles = styles
+        self.chosenFills = chosenFills
+        hasColors = styles[Int(ColorDepth.trueColor.rawValue)].contains { $0.foreground != nil }
         func derive(at depth: ColorDepth) -> DerivedColors {
-            let mixer = ColorMixer(kind, accessibility, paper, isIndexed: depth == .colors256)
+            let mixer = ColorMixer(
+                kind, accessibility, paper, chosenFills, isIndexed: depth == .colors256)
             return DerivedColors(
                 from: styles[Int(ColorDepth.trueColor.rawValue)],
                 shown: styles[Int(depth.rawValue)], mixer)
@@ -57,42 +66,76 @@ package struct Theme: Equatable, Sendable {
 
     /// How a cell looks: both colors are set.
     package func style(of cell: Cell, depth: ColorDepth) -> Style {
-        let table = styles[Int(depth.rawValue)]
-        let base = table[Int(StyleRole.background.rawValue)]
-        let text = table[Int(StyleRole.text.rawValue)]
-        let isShape = cell.modifiers.contains(.shape)
-        let own =
-            isShape ? table[Int(cell.style.rawValue)].asShape : table[Int(cell.style.rawValue)]
-        var style = Style(
+        let plain: Style = plainStyle(of: cell, depth: depth)
+        var highlight = Style()
+        if let overlay = cell.overlay, overlay == .selection || overlay == .match {
+            highlight = style(for: overlay, depth: depth)
+        }
+        // A fill has a meaning, so of all overlays only a highlight's background replaces it.
+        if highlight.background == nil, let filled = filled(plain, of: cell, depth: depth) {
+            return filled.patched(with: highlight)
+        }
+        let style: Style = overlaid(plain, of: cell, depth: depth)
+        return basicPalette(at: depth)?.legible(style) ?? style
+    }
+
+    /// A cell's style without its fill and its overlay.
+    private func plainStyle(of cell: Cell, depth: ColorDepth) -> Style {
+        var own: Style = style(for: cell.style, depth: depth)
+        if cell.modifiers.contains(.shape) { own = own.asShape }
+        let text: Style = style(for: .text, depth: depth)
+        let base: Style = style(for: .background, depth: depth)
+        return Style(
             foreground: own.foreground ?? text.foreground ?? .default,
             background: own.background ?? base.background ?? .default,
             modifiers: own.modifiers.union(cell.modifiers.resolved))
-        if let fill = cell.modifiers.fill {
-            if let colors = derived(at: depth)?.colors(of: fill, for: cell.style) {
-                style.foreground = isShape ? colors.ground : colors.text
-                if !isShape { style.background = colors.ground }
-                // The fill stands out by itself, so bold is free to mark a change.
-                style.modifiers = cell.modifiers.resolved
-                // A fill has a meaning, so the background of a row or menu stays behind it.
-                if cell.overlay != .selection, cell.overlay != .match { return style }
-            } else if fill != .pale, !isShape {
-                style.modifiers = style.modifiers.union(.reversed)
-            }
+    }
+
+    /// Nil if the cell has no fill that can be seen at this depth.
+    private func filled(_ plain: Style, of cell: Cell, depth: ColorDepth) -> Style? {
+        guard let fill = cell.modifiers.fill else { return nil }
+        let isShape: Bool = cell.modifiers.contains(.shape)
+        var filled: Style = plain
+        if let colors = derived(at: depth)?.colors(of: fill, for: cell.style) {
+            filled.foreground = isShape ? colors.ground : colors.text
+            if !isShape { filled.background = colors.ground }
+            // The fill stands out by itself, so bold is free to mark a change.
+            filled.modifiers = cell.modifiers.resolved
+            return filled
         }
-        guard let overlay = cell.overlay else { return style.readable(text.foreground) }
+        guard fill != .pale else { return nil }
+        if let palette = basicPalette(at: depth) {
+            filled.background = style(for: .background, depth: depth).background ?? .default
+            filled.modifiers = cell.modifiers.resolved
+            let color: Color? = style(for: cell.style, depth: .colors16).ownColor
+            return palette.filled(filled, with: fill, of: color, isShape: isShape)
+        }
+        if !isShape { filled.modifiers.insert(.reversed) }
+        return overlaid(filled, of: cell, depth: depth)
+    }
+
+    private func overlaid(_ lower: Style, of cell: Cell, depth: ColorDepth) -> Style {
+        let text: Color? = style(for: .text, depth: depth).foreground
+        guard let overlay = cell.overlay else { return lower.readable(text) }
         if overlay.isPlate {
             guard let colors = derived(at: depth)?.colors(of: cell.style, on: overlay) else {
-                return style
+                return lower
             }
             return Style(
-                foreground: colors.text, background: colors.ground, modifiers: style.modifiers)
+                foreground: colors.text, background: colors.ground, modifiers: lower.modifiers)
         }
-        let upper = table[Int(overlay.rawValue)]
-        if own.background != nil, upper.background != nil {
+        var lower: Style = lower
+        let upper: Style = style(for: overlay, depth: depth)
+        let hasOwnGround: Bool = style(for: cell.style, depth: depth).background != nil
+        if hasOwnGround, !cell.modifiers.contains(.shape), upper.background != nil {
             // The text color was chosen for a background that the overlay replaces.
-            style.foreground = text.foreground ?? .default
+            lower.foreground = text ?? .default
         }
-        return style.patched(with: upper).readable(text.foreground)
+        return lower.patched(with: upper).readable(text)
+    }
+
+    private func basicPalette(at depth: ColorDepth) -> BasicPalette? {
+        hasColors ? BasicPalette(depth: depth, kind: kind) : nil
     }
 
     private func derived(at depth: ColorDepth) -> DerivedColors? {
@@ -113,13 +156,9 @@ extension Theme {
     ///
     /// The terminal's own background is kept if it suits the theme. A dark theme on a light
     /// terminal, or the reverse, paints its own background to stay readable.
-    package func fitted(to background: Kind) -> Theme {
+    /// - Parameter background: nil if it is unknown, as in tmux. It may then be of either kind.
+    package func fitted(to background: Kind?) -> Theme {
         kind == background || !hasColors ? self : painted
-    }
-
-    /// Whether it uses any color at all.
-    package var hasColors: Bool {
-        styles[Int(ColorDepth.trueColor.rawValue)].contains { $0.foreground != nil }
     }
 
     /// Whether pale cells get a background of their own at this depth.
@@ -140,7 +179,8 @@ extension Theme {
             }
         }
         return Theme(
-            name: name, kind: kind, accessibility: accessibility, paper: paper, styles: tables)
+            name: name, kind: kind, accessibility: accessibility, paper: paper, styles: tables,
+            chosenFills: chosenFills)
     }
 
     /// The `paper` colors at a depth; with 16 colors or fewer, the palette's black and white.

@@ -1,7 +1,16 @@
 import Localization
 
-/// The named colors of a theme, and their substitutes on terminals with only 16 colors.
+/// The fills that a theme gives for some of its colors, in place of derived ones.
+///
+/// They go by color, not by name, so a theme that changes an inherited color gets a derived fill.
+struct ChosenFills: Equatable, Sendable {
+    var deep: [Color: Color] = [:]
+    var bright: [Color: Color] = [:]
+}
+
+/// The named colors of a theme, their fills, and their substitutes on terminals with 16 colors.
 struct ThemePalette {
+    private(set) var fills = ChosenFills()
     private var colors: [(name: String, color: Color)] = []
     private var colorsOf16: [(name: String, color: Color)] = []
 
@@ -18,9 +27,14 @@ struct ThemePalette {
                 for entry in named {
                     Self.read(entry, path: path + "." + entry.key, into: &colorsOf16, &problems)
                 }
-            } else {
+            } else if entry.value.table == nil || !["deep", "bright"].contains(entry.key) {
                 Self.read(entry, path: path, into: &colors, &problems)
             }
+        }
+        // Fills come last, because they refer to the colors of the same file.
+        for (color, fill) in readFills("deep", in: value, &problems) { fills.deep[color] = fill }
+        for (color, fill) in readFills("bright", in: value, &problems) {
+            fills.bright[color] = fill
         }
     }
 
@@ -32,6 +46,25 @@ struct ThemePalette {
         case .trueColor, .mono: return color
         case .colors256: return color.quantizedTo256
         case .colors16, .colors8: return Self.find(text, in: colorsOf16) ?? color.quantizedTo16
+        }
+    }
+
+    private func readFills(
+        _ key: String, in palette: TOMLValue, _ problems: inout [ThemeProblem]
+    ) -> [(color: Color, fill: Color)] {
+        var named: [(name: String, color: Color)] = []
+        for entry in palette.table?[key]?.table?.sorted ?? [] {
+            let path = "palette.\(key).\(entry.key)"
+            if Self.find(entry.key, in: colors) == nil {
+                let nearest = SpellingSuggester.nearest(to: entry.key, among: colors.map(\.name))
+                problems.report(.unknownKey(nearest: nearest), at: path)
+            } else {
+                Self.read(entry, path: path, into: &named, &problems)
+            }
+        }
+        // The terminal's own color is unknown, so no readable text could be chosen for it.
+        return named.filter { $0.color != .default }.compactMap { name, fill in
+            Self.find(name, in: colors).map { (color: $0, fill: fill) }
         }
     }
 

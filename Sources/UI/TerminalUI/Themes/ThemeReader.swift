@@ -16,7 +16,8 @@ extension Theme {
         let theme = Theme(
             name: source["name"]?.text ?? "unnamed", kind: reader.kind,
             accessibility: reader.accessibility,
-            paper: reader.paper, styles: ColorDepth.allCases.map(reader.styles))
+            paper: reader.paper, styles: ColorDepth.allCases.map(reader.styles),
+            chosenFills: reader.chosenFills)
         return (theme, reader.problems.filter { !inherited.contains($0) })
     }
 }
@@ -74,12 +75,17 @@ struct ThemeReader {
         for case let spec? in specs { check(spec) }
     }
 
+    var chosenFills: ChosenFills { palette.fills }
+
     /// The table of styles for one depth.
     func styles(depth: ColorDepth) -> [Style] {
-        StyleRole.allCases.map { role in
+        let hasColors: Bool = specs.contains { $0?.foreground != nil || $0?.background != nil }
+        return StyleRole.allCases.map { role in
             let style = inherited(role, specs).map { self.style($0, depth: depth) } ?? Style()
-            guard depth == .mono else { return style }
+            if hasColors, depth != .mono { return style }
             let given = inherited(role, monoModifiers)
+            // A theme without colors has only modifiers to show, whatever the terminal can do.
+            guard depth == .mono else { return style.patched(with: Style(modifiers: given ?? [])) }
             // Without colors, a role's own background can only be shown as reverse video.
             let derived =
                 style.background == nil || role == .background
