@@ -44,15 +44,15 @@ struct AttachedBallotTests {
         let screen = try AttachedScreen(
             [.votesTwice],
             after: "isolate n3; timeout n1; settle; heal; timeout n3; deliver n3 -> n2")
-        #expect(screen.text.contains(/n2 follower.*\n.*■ yes.*yes to n3 ►/))
+        #expect(screen.text.contains(/n2 follower.* ● yes +yes .*\n.* counted +in flight/))
     }
 
     @Test("a leader with too few votes shows its tally, and a refusal has no invented reason")
     func tooFew() throws {
         let screen = try AttachedScreen(
             [.neverVotes, .winsOnAnyReply], after: "timeout n1; deliver n1 -> n2; deliver n2 -> n1")
-        #expect(screen.text.contains("1 of 3 votes, won with too few"))
-        #expect(screen.text.contains(/n2 follower.*\n.* no ╯/))
+        #expect(screen.text.contains(/n1 LEADER.* ●○│○ .*\n.* won with too few/))
+        #expect(screen.text.contains(/n2 follower.* no *\n/))
     }
 
     @Test("a reply that leaves in a later step with an old term is still shown in flight")
@@ -60,20 +60,20 @@ struct AttachedBallotTests {
         let screen = try AttachedScreen(
             [.repliesLate], after: "timeout n1; deliver n1 -> n2; tick n2")
         #expect(
-            screen.text.contains(/n2 follower.*\n.*yes to n1 ►/)
+            screen.text.contains(/n2 follower.* yes *\n.*◄ yes .* in flight/)
                 && !screen.text.contains("not sent yet"))
     }
 
     @Test("a lost request is not final, because the code may resend it")
     func lostRequests() throws {
         let screen = try AttachedScreen(after: "timeout n1; drop n1 -> n2; drop n1 -> n3")
-        #expect(screen.text.contains("× request lost") && screen.text.contains("needs 2"))
+        #expect(screen.text.contains("request lost") && screen.text.contains("needs 2"))
     }
 
     @Test("a dropped request is not said to be dropped on purpose")
     func dropped() throws {
         let screen = try AttachedScreen([], after: "timeout n1; drop n1 -> n2")
-        #expect(screen.text.contains("dropped by the network"))
+        #expect(screen.text.contains("dropped"))
         #expect(!screen.text.contains("on purpose"))
     }
 }

@@ -20,7 +20,7 @@ struct AttachedPictureTests {
         let screen = try AttachedScreen(after: Self.denial)
         #expect(screen.text.contains("n2 refuses to vote for n3"))
         #expect(screen.text.contains("n2 has already voted for n1"))
-        #expect(screen.text.contains(/no: voted n1 ►/) && screen.text.contains(/yes to n1 ►/))
+        #expect(screen.text.contains(/n2 follower.* yes +no: voted n1 *\n.* in flight +in flight/))
         screen.press("w")
         #expect(screen.text.contains("term 1, lastLogIndex 0, lastLogTerm 0"))
         #expect(screen.text.contains("n2 replies with term 1, voteGranted false"))
@@ -54,7 +54,7 @@ struct AttachedPictureTests {
     @Test("entries are on their wires, and a leader has matchIndex and nextIndex")
     func replication() throws {
         let screen = try AttachedScreen(after: "elect; settle; propose n1 x=1")
-        #expect(screen.text.contains(/◄ ?x=1/) && screen.text.contains("not committed yet"))
+        #expect(screen.text.contains(/x=1 ?►/) && screen.text.contains("not committed yet"))
         screen.type("deliver n1 -> n2;deliver n2 -> n1")
         #expect(
             screen.text.contains("n1 commits entry 1")

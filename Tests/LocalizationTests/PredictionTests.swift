@@ -14,10 +14,10 @@ struct PredictionTests {
         "Leader Completeness, if isSafetyGuaranteed": [
             "why.rivalIsCommitted", "why.laterTermIsCommitted", "why.staleEntry",
             "story.neverCommitted",
-            "story.committedByFromThen", "headline.neverCommitted",
+            "story.committedByFromThen", "headline.neverCommitted", "rows.doomed",
         ],
         "one vote per term, if isSafetyGuaranteed": [
-            "ballot.cannotWin", "tally.cannotWin", "ballot.nobodyCanWin",
+            "ballot.cannotWin", "tally.cannotWin", "ballot.nobodyCanWin", "tally.hopeless",
             "event.termLost", "event.termLostAlike", "playback.splitVote", "playback.termLost",
             "why.noneCanWin", "why.someCanWin", "why.noneCanGetVotes",
             "why.candidateCannotWin",
@@ -34,7 +34,7 @@ struct PredictionTests {
     /// Messages that report a recorded answer or decision: a pre-vote says "would vote".
     private static let reports = [
         "fact.preVoteGranted", "fact.preVoteGrantedAlike", "fact.preVoteRefused", "why.wouldVote",
-        "ballot.would", "ballot.wouldVoteFor", "wire.wouldVoteFor",
+        "ballot.would", "ballot.wouldVoteFor",
         "fact.role.voteLost", "why.cannotWinAnyMore",
         "headline.news.cannotWin", "members.refused.noVoterLeft",
     ]

@@ -17,7 +17,8 @@ struct SharedFactTests {
 
     private static let views = [
         "Sources/Text/Narrators/", "Sources/UI/Scenes/", "Sources/UI/NodeTable/",
-        "Sources/UI/Debugger/", "Sources/UI/Visualizer/", "Sources/Export/",
+        "Sources/UI/PictureParts/", "Sources/UI/Debugger/", "Sources/UI/Visualizer/",
+        "Sources/Export/",
     ]
 
     /// The code that aims keys and commands, for which `leader` may be a deposed leader.

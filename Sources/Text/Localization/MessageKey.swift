@@ -37,8 +37,10 @@ package struct MessageKey: Hashable, Sendable, ExpressibleByStringLiteral, Custo
         "ballot": [
             "needs", "hopeless", "won", "passed", "wonShort", "ended", "atLeast", "joint",
             "jointLost", "jointWon", "jointEnded", "anotherRequest", "anotherReply", "last",
+            "didNotPass", "didNotWin", "folded", "foldedCount", "foldedPast", "foldedPreVotes",
         ],
         "breach": ["nobody"],
+        "card": ["entry", "received", "replaces"],
         "cli.export": ["twoArticles", "staleDescriptions", "otherTitle", "rewordedCaption"],
         "cli.file": ["notSimulated"],
         "cli.look": ["bookmark"],
@@ -48,6 +50,7 @@ package struct MessageKey: Hashable, Sendable, ExpressibleByStringLiteral, Custo
         "comparison": [
             "committed", "differsAt", "leader", "noLeader", "noViolation", "outcome", "sameAt",
             "sameOutcome", "similarOutcome", "violation", "campaigns", "votes", "stepsDown",
+            "index", "moreNodes",
         ],
         "disk": ["disk", "keys", "takingOver", "termVote", "tornBatch", "unsynced"],
         "event": ["commandProposed"],
@@ -102,7 +105,9 @@ package struct MessageKey: Hashable, Sendable, ExpressibleByStringLiteral, Custo
             "appendEntries", "installSnapshot", "requestVote", "noEntries", "appendReply",
             "voteReply", "snapshotReply", "heartbeatReply", "applied", "underlinedApplied",
             "acknowledged", "message", "timer", "undeleted", "severalEntries", "elided",
-            "narrowFold", "narrowMemory", "rival", "truncated",
+            "narrowFold", "narrowMemory", "rival", "truncated", "folded", "inFlight", "tally",
+            "wire", "port", "brightBase", "moreMessages", "chunkReceived", "chunkInFlight",
+            "chunkUnsent",
         ],
         "linear": [
             "beingMadeLeft", "beingSentAs", "beingTakenOverLeft", "chunks", "disk", "fileOn", "it",
@@ -187,6 +192,7 @@ package struct MessageKey: Hashable, Sendable, ExpressibleByStringLiteral, Custo
             "paused", "logLength",
         ],
         "story": ["entryIsInThe", "entryIsTruncated", "theLeaderHasIn"],
+        "tally": ["bareEntry", "committedUpTo", "entry"],
         "theme": ["missing"],
         "time": ["termLedBy", "terms"],
         "tour": [
@@ -206,7 +212,8 @@ package struct MessageKey: Hashable, Sendable, ExpressibleByStringLiteral, Custo
         "why.silence": ["frozen", "linkCut", "lostOrLate"],
         "wire": [
             "ok", "match", "noMatch", "emptyAppend", "jointVotes", "leads", "timesOutFirst",
-            "votedFor", "votes",
+            "votedFor", "votes", "asks", "counted", "cut", "from", "holds", "more", "moreOfBoth",
+            "to", "wouldVoteFor", "yesTo",
         ],
     ]
 }

@@ -1,117 +1,74 @@
 import Narrators
+import PictureParts
 import Scenes
 import TerminalUI
 
-/// Shares the row above the nodes. Each part takes its room in order of importance, and the legend
-/// gets what is left at the right end.
+/// The row above the nodes, with a heading for each slot that needs one.
 struct HeadingRow: Localizing {
-    private let table: NodeTableView
-    private let headings: TableHeading
-    /// The race of the timers in the topmost rows.
-    private let race: TimerRace?
-    private let y: Int
+    let table: NodeTableView
+    let y: Int
 
-    /// The blanks between the legend and a title, so that the two are not read as one.
-    private static let legendGap = 2
+    var l10n: Localizer { scene.l10n }
+    private var scene: Scene { table.scene }
+    private var card: CardColumns { table.slots.card }
 
-    var l10n: Localizer { table.scene.l10n }
-    private var row: Range<Int> { span(0, table.right + 1) }
-    /// Here, words take the place of headings that a reader has had time to learn.
-    private var aboveCards: Range<Int> { span(0, table.cards.end) }
-    private var aboveWires: Range<Int> {
-        span(table.axis?.endInUse ?? table.cards.end, row.upperBound)
-    }
+    /// - Parameter wires: the forms of what it says about the topmost wires.
+    func draw(aboveWires wires: [Phrase], on canvas: inout Canvas) {
+        table.right.votes.drawTitles(atRow: y, on: &canvas)
+        if let axis = table.axis { LogRuler(scene, axis).draw(atRow: y, on: &canvas) }
+        let isCommitNamed: Bool = drawAboveNotes(on: &canvas)
 
-    init(_ table: NodeTableView, y: Int, race: TimerRace?) {
-        self.table = table
-        self.y = y
-        self.race = race
-        headings = TableHeading(scene: table.scene, cards: table.cards, y: y)
-    }
-
-    /// - Parameters:
-    ///   - missing: the messages that nothing else shows.
-    ///   - notes: the vital notes that have found no room beside their nodes.
-    func draw(_ hubs: [HubView], counting missing: [Int], notes: [Note], on canvas: inout Canvas) {
-        if let axis = table.axis { headings.drawIndexes(of: axis, on: &canvas) }
-        let campaigns = table.sides.flatMap(\.omitted)
-        var omitted: [String] = headings.note(onOmitted: campaigns)
-        drawCount(of: missing, with: &omitted, on: &canvas)
-        for note in notes { draw(note, on: &canvas) }
-        for (side, top) in zip(table.sides, [y] + table.layout.walls) {
-            headings.drawTitles(
-                of: hubs.filter { side.side.contains($0.hub.node) }, top, on: &canvas)
+        var free: Range<Int> = span(table.rect.x + table.slots.margin, card.text.upperBound)
+        if !isCommitNamed, let text = scene.forgottenCommit.fitting(free.count, scene.glyphs) {
+            return canvas.put(Phrase(text, .text), free.lowerBound, y)
         }
-        canvas.place(
-            table.scene.forgottenCommit, in: aboveWires, rows: [y], near: Canvas.leftEnd, .text)
-
-        // A rival that may still win matters more than the cards' headings, and a past one less.
-        let hasOpenRivals: Bool = campaigns.contains { $0.outcome == .running }
-        if !hasOpenRivals { headings.drawCardHeadings(on: &canvas) }
-        draw(omitted: omitted, on: &canvas)
-        if hasOpenRivals { headings.drawCardHeadings(on: &canvas) }
-
-        canvas.marks.isTimerNamed = nameTimers(on: &canvas)
-        canvas.marks.legendRoom = legendRoom(on: canvas)
-    }
-
-    /// - Parameter omitted: the note on campaigns without a column; emptied if the count has it.
-    private func drawCount(of missing: [Int], with omitted: inout [String], on canvas: inout Canvas)
-    {
-        guard !missing.isEmpty else { return }
-        let counts: [String] = forms("wire.more", count: missing.count)
-        let both: [String] = omitted.suffix(1).flatMap { campaigns in
-            counts.dropLast().map {
-                say("wire.moreOfBoth", ["campaigns": campaigns, "messages": $0])
-            }
+        let key: Phrase = indexKey
+        if key.width(scene.glyphs) <= free.count, !key.isEmpty {
+            canvas.put(key, free.upperBound - key.width(scene.glyphs), y)
+            free = free.dropLast(key.width(scene.glyphs) + 2)
+        } else if hasTimerHeading(canvas) {
+            let sample: String = LegendSymbol.timer.plainSample(l10n, scene.glyphs)
+            let heading = Phrase(sample, Ink(.timerLow)) + Phrase(" " + say("card.timer"), .dim)
+            canvas.put(heading, card.columns.lowerBound, y)
+            free = span(free.lowerBound, card.columns.lowerBound - 1)
         }
-        guard
-            let text = canvas.place(
-                both + counts, in: aboveCards, rows: [y], near: Canvas.leftEnd, .dim)
-        else { return }
-        canvas.marks.countedMessages += missing
-        if both.contains(text) { omitted = [] }
-    }
-
-    /// Among the indexes, the note's numbers would be read as such, so it goes there last.
-    private func draw(omitted forms: [String], on canvas: inout Canvas) {
-        let hasWall: Bool = !table.layout.walls.isEmpty
-        let end: Int = hasWall ? Canvas.rightEnd : Canvas.leftEnd
-        let beside: [Range<Int>] = hasWall ? [aboveWires, aboveCards] : [aboveCards, aboveWires]
-        let hasIndexes: Bool = (table.axis?.lastInUse ?? 0) > 0
-        let areas: [Range<Int>] = hasIndexes ? beside : [row]
-        for form in forms {
-            for area in areas {
-                if canvas.place([form], in: area, rows: [y], near: end, .dim) != nil { return }
-            }
+        if let heading = wires.fitting(free.count, scene.glyphs) {
+            canvas.put(heading, free.lowerBound, y)
         }
-        // A title has another color, so it is a safer neighbor than the last index.
-        canvas.place(Array(forms.suffix(1)), in: row, rows: [y], near: Canvas.rightEnd, .dim)
     }
 
-    /// Next to an index or a title, a note would be read together with that.
-    private func draw(_ note: Note, on canvas: inout Canvas) {
-        let placed: String? = canvas.place(
-            note.forms.map { " " + $0 }, in: aboveWires, rows: [y], near: Canvas.rightEnd, note.ink)
-        guard placed == nil else { return }
-        canvas.place(
-            note.forms, in: aboveCards.dropLast(), rows: [y], near: Canvas.leftEnd, note.ink)
-    }
-
-    /// - Returns: whether a heading says what the timers are.
-    private func nameTimers(on canvas: inout Canvas) -> Bool {
-        if let race, !race.runners.isEmpty,
-            canvas.putFirst(forms("card.race"), in: race.columns, y, .dim)
+    /// - Returns: whether it has said that an entry is committed although no node knows that.
+    private func drawAboveNotes(on canvas: inout Canvas) -> Bool {
+        guard table.right.votes.columns.isEmpty else { return false }
+        let note: Range<Int> = table.right.note
+        if let text = scene.forgottenCommit.fitting(note.count, scene.glyphs) {
+            return canvas.putApart(text, note.lowerBound, y, .text)
+        }
+        // Above a leader's side, it would be read as the title of that side's notes.
+        let isRaceOnTop: Bool = !table.rowEnds.runners.intersection(scene.sides[0]).isEmpty
+        if let race = table.rowEnds.race, isRaceOnTop,
+            let text = forms("card.race").fitting(race.columns.count, scene.glyphs)
         {
-            return true
+            canvas.putApart(text, race.columns.lowerBound, y, .dim)
         }
-        return headings.drawTimerHeading(on: &canvas)
+        return false
     }
 
-    private func legendRoom(on canvas: borrowing Canvas) -> Rect? {
-        let runs: [Range<Int>] = canvas.freeRuns(in: aboveWires.dropLast(), y)
-        guard let free = runs.max(by: { $0.count < $1.count }) else { return nil }
-        let gap: Int = free.upperBound < table.right ? min(Self.legendGap, free.count) : 0
-        return Rect(x: free.lowerBound, y: y, width: free.count - gap, height: 1)
+    private func hasTimerHeading(_ canvas: borrowing Canvas) -> Bool {
+        let width: Int = TextMetrics.width(say("card.timer")) + "__ ".count
+        return canvas.marks.symbols.contains(.timer) && width < card.columns.count
+    }
+
+    /// `commit applied`, whose bold initials are the letters on the cards.
+    private var indexKey: Phrase {
+        guard scene.fields.contains(.commit), !card.spellsIndexes, card.form != .namesOnly else {
+            return Phrase()
+        }
+        var key = Phrase()
+        for name in [l10n.indexNames.commit + " ", l10n.indexNames.applied] {
+            key.append(String(name.prefix(1)), Ink.text.bold)
+            key.append(String(name.dropFirst()), .dim)
+        }
+        return key
     }
 }

@@ -1,3 +1,4 @@
+import PictureParts
 import RaftCore
 
 /// How tall the table of nodes is. It depends on the screen and the number of nodes, not on what
@@ -50,39 +51,12 @@ package struct NodeTableMetrics: Hashable {
     }
 }
 
-/// The rows of one node, counted from the top of the screen.
-package struct Band {
-    /// The row of its upper edge, which is half a row high.
-    let top: Int?
-    package let text: Range<Int>
-    /// The row of its lower edge, which shows its timer and which entries are applied.
-    let base: Int?
-
-    /// Whether it has several lines of text.
-    var isTall: Bool { text.count > 1 }
-    /// The row of its wires.
-    package var wire: Int { text.lowerBound + text.count / 2 }
-    /// Its last row, where a leader or candidate has its rail.
-    var rail: Int { base ?? text.upperBound - 1 }
-    package var rows: Range<Int> { (top ?? text.lowerBound)..<rail + 1 }
-
-    /// The rows for words beside a wire, the best first.
-    var rowsBesideWire: [Int] {
-        (isTall ? [wire - 1] : []) + span(wire + 1, rail + 1)
-    }
-
+extension Band {
     init(from y: Int, _ metrics: NodeTableMetrics) {
-        top = metrics.lines >= NodeTableMetrics.edgedLines ? y : nil
+        let top: Int? = metrics.lines >= NodeTableMetrics.edgedLines ? y : nil
         let first: Int = top == nil ? y : y + 1
-        text = first..<first + metrics.textLines
-        base = metrics.lines > 1 ? text.upperBound : nil
-    }
-
-    /// A band of a single row.
-    init(row y: Int) {
-        top = nil
-        text = y..<y + 1
-        base = nil
+        let text: Range<Int> = first..<first + metrics.textLines
+        self.init(top: top, text: text, base: metrics.lines > 1 ? text.upperBound : nil)
     }
 }
 

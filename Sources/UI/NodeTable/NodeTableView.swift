@@ -1,30 +1,31 @@
 import Narrators
+import PictureParts
 import RaftSim
 import Scenes
 import TerminalUI
 
-/// The table of nodes. Each node has one band: its card, its log, and its wires. This type fits a
-/// `Scene` into a size and finds things in it, and `TablePainter` draws it.
-package struct NodeTableView {
+/// The table of nodes. Each node has one row of four slots: its wire, its card, its log, and its
+/// note. This type fits a `Scene` into a size and finds things in it, and `TablePainter` draws it.
+package struct NodeTableView: Picture {
     /// Which parts are drawn.
     package enum Parts {
         case all, withoutWires, withoutGrid, namesAndGrid
+
+        var hasWires: Bool { self == .all || self == .withoutGrid }
     }
 
     package let scene: Scene
     package let layout: NodeTableLayout
-    package private(set) var axis: LogAxis?
     let metrics: NodeTableMetrics
-    private(set) var cards: CardColumns
-    /// The hubs of each side of a partition; empty if the wires are hidden.
-    private(set) var sides: [HubPlanner] = []
-    let hasWires: Bool
-    /// The column after the wires.
-    let right: Int
-    private let rect: Rect
-    private let hasTints: Bool
-    /// The column that a snapshot's frame must leave to the wires.
-    private var frameLimit = 0
+    let slots: RowSlots
+    let right: RightSlots
+    /// One for each side of a partition on which somebody has wires.
+    let wirings: [Wiring]
+    let rowEnds: RowEnds
+    let rect: Rect
+    let hasTints: Bool
+
+    package var axis: LogAxis? { right.axis }
 
     /// - Parameter hasTints: whether pale backgrounds can be seen.
     package init(
@@ -35,62 +36,20 @@ package struct NodeTableView {
         self.metrics = metrics
         self.hasTints = hasTints
         let shown: NodeSet = NodeTableView.shown(metrics.shown, in: scene)
-        layout = NodeTableLayout(metrics, groups: scene.rowGroups, shown: shown, top: rect.y)
-        hasWires = parts == .all || parts == .withoutGrid
-        right = rect.maxX - (rect.width < CardColumns.wideTable ? 1 : 2)
-        cards = CardColumns(
-            scene, parts == .namesAndGrid ? .namesOnly : .compact, tableWidth: rect.width, metrics)
-        if hasWires { sides = scene.sides.map { HubPlanner(scene, side: $0, shown: shown) } }
-        if parts != .withoutGrid { placeLogs(of: shown, mayHavePanel: parts != .namesAndGrid) }
-        for index in sides.indices { placeHubs(ofSide: index) }
-    }
-
-    /// The cards have their full panel for as long as the logs can spare its room.
-    private mutating func placeLogs(of shown: NodeSet, mayHavePanel: Bool) {
-        let textLines: Int = metrics.textLines
-        let contents = AxisContents(of: shown.map { scene[$0] }, in: scene, isTall: textLines > 1)
-        let usual = TableWidths(scene, tableWidth: rect.width, metrics, hasWires: hasWires)
-        let rivals: Int = sides.map(\.activeCount).max() ?? 0
-        func axis(after cards: CardColumns, _ widths: TableWidths) -> LogAxis {
-            LogAxis(contents, from: cards.end, room: widths.logRoom(among: right - cards.end))
-        }
-        frameLimit = right - usual.usualWires
-        if mayHavePanel, scene.isFocused || rect.width >= CardColumns.wideTable {
-            let full = CardColumns(scene, .full, tableWidth: rect.width, metrics)
-            // An election doesn't take the panel away, because that would move every log.
-            let trial: LogAxis = axis(after: full, usual)
-            let hasCommands: Bool = trial.columns.allSatisfy {
-                $0.width > ColumnWidth.leastFullCell
-            }
-            let isWide: Bool = rect.width >= CardColumns.tableWithLastingPanel
-            let hasRoom: Bool =
-                scene.isFocused
-                ? hasCommands && right - trial.end >= usual.preferredWires
-                : !trial.hasFolds && (hasCommands || isWide)
-            if hasRoom { cards = full }
-            if hasRoom, rivals < 2 {
-                self.axis = trial
-                return
+        let layout = NodeTableLayout(metrics, groups: scene.rowGroups, shown: shown, top: rect.y)
+        let slots = RowSlots(scene, in: rect, metrics, parts: parts)
+        self.layout = layout
+        self.slots = slots
+        right = RightSlots(
+            scene, shown: shown, slots, tableWidth: rect.width, metrics, parts: parts)
+        let conversations: [Conversation] =
+            slots.wires.isEmpty ? [] : scene.conversations(among: shown)
+        wirings = conversations.compactMap { conversation in
+            WireLayout(conversation, in: slots.wires, layout, scene.glyphs).map {
+                Wiring($0, scene)
             }
         }
-        self.axis = axis(after: cards, usual.makingRoom(forHubs: rivals))
-    }
-
-    private mutating func placeHubs(ofSide index: Int) {
-        let side: NodeSet = sides[index].side
-        var start: Int = cards.end - 1
-        if let axis, axis.end > axis.start {
-            // Rivals and timers can have the room that a page keeps for later entries.
-            start = sides[index].hubs.count == 1 ? axis.end : axis.endInUse
-        }
-        var hasTimers = false
-        for (id, band) in layout.nodes where side.contains(id) {
-            let frame: SnapshotFrame? = band.isTall ? snapshotFrame(of: scene[id], in: band) : nil
-            start = max(start, frame?.columns.upperBound ?? 0)
-            hasTimers = hasTimers || scene[id].timer?.startsElection == true
-        }
-        let areFollowers: Bool = !side.contains { scene[$0].leadsOrCampaigns }
-        sides[index].place(in: span(start, right), hasTimers: hasTimers && areFollowers)
+        rowEnds = RowEnds(scene, layout, right, tableWidth: rect.width, parts: parts)
     }
 
     /// The nodes to show if not all fit: the selected one, leaders and candidates, then others.
@@ -103,35 +62,37 @@ package struct NodeTableView {
                 abs($0.arrayIndex - node.arrayIndex) < abs($1.arrayIndex - node.arrayIndex)
             }
         }
+        let selected: [NodeID] =
+            scene.selectedEnds + (around ?? []).prefix(1)
+            + [scene.selectedCandidate].compactMap(\.self)
+        let failed: [NodeID] = all.filter { scene[$0].failure != nil }
         let minorities = scene.sides.filter { 2 * $0.count <= all.count }.compactMap(\.first)
         let crashed = all.filter { !scene[$0].status.isUp }.prefix(count / 3)
         let receivers: [NodeID] = all.filter {
-            scene[$0].incomingSnapshot != nil || scene[$0].needsSnapshot
+            scene[$0].snapshotInNews != nil || scene[$0].needsSnapshot
         }
         let campaigners: [NodeID] = all.filter { scene[$0].leadsOrCampaigns }
+        // Without a leader, the race of the timers needs its winner.
+        let winners: [NodeID] = all.filter {
+            campaigners.isEmpty && scene[$0].timer?.isFirst == true
+        }
         let special: [NodeID] =
-            scene.leaders + campaigners + minorities + Array(receivers.prefix(count / 3))
+            scene.leaders + campaigners + winners + minorities + Array(receivers.prefix(count / 3))
             + Array(crashed)
         var shown: NodeSet = []
-        for node in (around ?? []).prefix(1) + special + (around ?? Array(all))
-        where shown.count < count {
+        for node in selected + failed + special + (around ?? Array(all)) where shown.count < count {
             shown.insert(node)
         }
         return shown
     }
 
-    func snapshotFrame(of node: SceneNode, in band: Band) -> SnapshotFrame? {
-        axis.flatMap { SnapshotFrame(of: node, $0, in: band, limit: frameLimit, scene.l10n) }
-    }
-
-    /// The leaders and campaigns that have a column.
-    package var hubs: [Hub] { sides.flatMap(\.hubs) }
+    /// The campaigns that have a column in the vote table, from left to right.
+    package var campaigns: [Campaign] { right.votes.columns.map(\.campaign) }
 
     @discardableResult
     package func render(on buffer: inout ScreenBuffer) -> DrawnMarks {
         Canvas.draw(in: rect, on: &buffer, hasTints: hasTints) { canvas in
-            var painter = TablePainter(self)
-            painter.draw(on: &canvas)
+            TablePainter(self).draw(on: &canvas)
         }
     }
 
@@ -144,42 +105,29 @@ package struct NodeTableView {
 
     // MARK: Pointing
 
-    /// Something in the table that the user can point at.
-    package enum Target: Hashable {
-        case node(NodeID)
-        case entry(NodeID, LogIndex)
-        case ballot(NodeID, campaign: Int)
-        case message(Int)
-    }
+    /// Where the messages in flight are drawn.
+    package var messagePlaces: [(number: Int, area: Rect)] { wirings.flatMap(\.places) }
 
-    /// Where a message is depends on all that is drawn before it.
-    private var messagePlaces: [(number: Int, place: Rect)] {
-        var scratch = ScreenBuffer(
-            size: Size(width: rect.maxX, height: rect.maxY), glyphs: scene.glyphs)
-        return render(on: &scratch).messages
-    }
-
-    /// What is at a point of the table.
-    package func target(at point: Point) -> Target? {
+    package func target(at point: Point) -> PictureTarget? {
+        if let message = messagePlaces.first(where: { $0.area.contains(point) }) {
+            return .message(message.number)
+        }
         guard let (node, _) = layout.nodes.first(where: { $0.band.rows.contains(point.y) }) else {
             return nil
         }
-        if point.x >= cards.end,
-            let message = messagePlaces.first(where: { $0.place.contains(point) })
+        if rowEnds.voters.contains(node),
+            let column = right.votes.columns.first(where: { $0.columns.contains(point.x) })
         {
-            return .message(message.number)
+            return .ballot(node, campaign: column.campaign.id)
         }
-        let own: [Hub] = sides.first { $0.side.contains(node) }?.hubs ?? []
-        if let campaign = own.first(where: { $0.columns.contains(point.x) })?.campaign {
-            return .ballot(node, campaign: campaign.campaign.id)
-        }
-        return axis?.index(at: point.x).map { .entry(node, $0) } ?? .node(node)
+        let isInLog: Bool = point.x < right.note.lowerBound
+        guard isInLog, let index = axis?.index(at: point.x) else { return .node(node) }
+        return .entry(node, index)
     }
 
-    /// The position of the terminal's own cursor: on the chosen message, ballot, entry or node.
     package var cursor: Point? {
         if let message = scene.cursor.message {
-            return messagePlaces.first { $0.number == message }?.place.origin
+            return messagePlaces.first { $0.number == message }?.area.origin
         }
         if let point = ballotCursor { return point }
         if let (node, index) = scene.cursor.entry, let axis, let row = point(of: node) {
@@ -188,19 +136,17 @@ package struct NodeTableView {
         return scene.cursor.node.flatMap(point)
     }
 
-    /// Where the selected ballot starts. One beyond a partition has only its node's name.
+    /// The blank before the selected ballot.
     var ballotCursor: Point? {
         guard let (campaign, voter) = scene.cursor.ballot, let band = layout.band(of: voter),
-            let hub = sides.first(where: { $0.side.contains(voter) })?.hubs
-                .first(where: { $0.campaign?.campaign.id == campaign })
+            let column = right.votes.columns.first(where: { $0.campaign.id == campaign })
         else { return nil }
-        return Point(
-            x: hub.columns.lowerBound, y: voter == hub.node ? band.text.lowerBound : band.wire)
+        return Point(x: column.columns.lowerBound - 1, y: band.isTall ? band.wire - 1 : band.wire)
     }
 
-    /// The position of a node's name.
     package func point(of node: NodeID) -> Point? {
-        layout.band(of: node).map { Point(x: cards.card.lowerBound + 1, y: $0.text.lowerBound) }
+        layout.band(of: node)
+            .map { Point(x: slots.card.columns.lowerBound + 1, y: $0.text.lowerBound) }
             .flatMap { rect.contains($0) ? $0 : nil }
     }
 }

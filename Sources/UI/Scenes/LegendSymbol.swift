@@ -6,10 +6,10 @@ import RaftSim
 /// The cases are in order of importance. Those of a passing event come before those that stay on
 /// the screen, which a reader has had time to learn.
 package enum LegendSymbol: String, CaseIterable {
-    case conflicting, probe, nextIndex, matchIndex, chunkLost, pendingApplied, held, moreMessages
-    case memory, stored, inFlight, unknown, folded, compacted, committed, applied, timer
-    case term, indexes, acknowledged, countedCopy, counted, message, port
-    case chunkReceived, chunkInFlight, chunkUnsent, candidate, crash, noLeader
+    case conflicting, probe, nextIndex, matchIndex, chunkLost, pendingApplied, held
+    case memory, stored, inFlight, unknown, folded, compacted, committed, timer
+    case term, indexes, acknowledged, countedCopy, counted, message
+    case chunks, gap, candidate, crash, noLeader
 
     package init(_ state: EntryState) {
         self =
@@ -25,11 +25,10 @@ package enum LegendSymbol: String, CaseIterable {
     package var isLabeled: Bool {
         switch self {
         case .conflicting, .probe, .nextIndex, .matchIndex, .chunkLost, .pendingApplied, .held,
-            .moreMessages, .memory, .stored, .inFlight, .unknown, .folded, .committed, .applied,
-            .timer, .compacted:
+            .memory, .stored, .inFlight, .unknown, .folded, .committed, .compacted:
             false
-        case .term, .indexes, .acknowledged, .countedCopy, .counted, .message, .port,
-            .chunkReceived, .chunkInFlight, .chunkUnsent, .candidate, .crash, .noLeader:
+        case .term, .indexes, .acknowledged, .countedCopy, .counted, .message, .chunks, .candidate,
+            .crash, .noLeader, .timer, .gap:
             true
         }
     }
@@ -51,10 +50,11 @@ package enum LegendSymbol: String, CaseIterable {
     private var keyName: String {
         switch self {
         case .stored: "hollow"
-        case .applied: "brightBase"
+        case .folded: "fold"
+        case .inFlight: "arriving"
         case .timer: "timerEdge"
-        case .acknowledged: "tally"
-        case .message: "wire"
+        case .acknowledged: "marks"
+        case .message: "packet"
         default: rawValue
         }
     }

@@ -13,6 +13,8 @@ package struct Reservation {
     package let hasTimers: Bool
     /// For messages or ballots.
     package let hasWires: Bool
+    /// For what a page says beside its nodes.
+    package let hasRemarks: Bool
     /// The highest index to keep a cell for: that of the lesson's longest log, or else of the
     /// longest on this page or the one before. It is 0 outside a focused page.
     package let lastIndex: LogIndex
@@ -28,6 +30,7 @@ package struct Reservation {
             viewpoint.shows(.commit) || !isCompact && lesson?.fields.contains(.commit) != false
         hasVotes = isKept(.votes)
         hasTimers = isKept(.timers)
+        hasRemarks = [.progress, .values, .config, .changes].contains(where: isKept)
         hasWires =
             viewpoint.shows(.messages) || viewpoint.shows(.ballots)
             || lesson?.fields.isDisjoint(with: [.messages, .ballots]) == false

@@ -34,7 +34,7 @@ extension Scene {
     private func cutLinks(of node: NodeID) -> [String] {
         let side: NodeSet = sides.first { $0.contains(node) } ?? []
         return leaders.filter(side.contains).compactMap {
-            messages?.cut(from: $0, to: node)?.labels.first
+            messages?.cut(from: $0, to: node)?.labels(from: $0, l10n).first
         }
     }
 }

@@ -25,8 +25,8 @@ package final class Scene: Localizing {
     package let messages: SceneMessages?
     package let reservation: Reservation
 
-    private let cluster: ClusterOverview
-    private let viewpoint: Viewpoint
+    let cluster: ClusterOverview
+    let viewpoint: Viewpoint
 
     /// The scene at a history's cursor.
     package convenience init(
@@ -68,6 +68,25 @@ package final class Scene: Localizing {
     package var hasProgress: Bool { viewpoint.hasProgress }
     /// Whether the cluster is playing.
     package var isMoving: Bool { viewpoint.isMoving }
+
+    var selectedFlight: Flight? { cursor.message.flatMap { cluster.world.network.flight($0) } }
+
+    /// The node that the headline is about. For a vote, that is the candidate.
+    var toldNode: NodeID? { viewpoint.toldEvent.map { $0.candidate ?? $0.node } }
+
+    /// The nodes that a picture has to keep in view, so that the selected message has both ends.
+    package var selectedEnds: [NodeID] {
+        guard let ends = selectedFlight?.ends else { return [] }
+        return [ends.hub, ends.peer].filter { nodes.indices.contains($0.arrayIndex) }
+    }
+
+    /// Whether messages take time to travel. If not, they wait until somebody delivers them.
+    package var hasTravelTimes: Bool {
+        switch cluster.world.source {
+        case .simulated: cluster.world.setup.pace == .auto
+        case .attached, .log: false
+        }
+    }
 
     /// Whether it may say whose election timer expires first.
     package var revealsNextElection: Bool {
@@ -120,22 +139,6 @@ package final class Scene: Localizing {
         return forms("band.tooFewRunning", ["voters": size, "running": side.runningVoters.count])
     }
 
-    // MARK: Tallies
-
-    package func tally(of campaign: Campaign) -> SceneTally {
-        SceneTally(campaign, BallotFormatter(campaign, in: cluster.world, l10n), glyphs)
-    }
-
-    /// Nil if it is unknown, or the page hides it.
-    package func tally(ofLeader id: NodeID) -> SceneTally? {
-        guard viewpoint.shows(.quorum), self[id].emphasis != .nothing else { return nil }
-        let named: ClosedRange<LogIndex>? =
-            viewpoint.page?.focus.entries ?? cursor.entry.map { $0.index...$0.index }
-        let tally = SceneTally(of: id, named: named, in: cluster, l10n, glyphs)
-        // What is committed is another field.
-        return tally?.isSettled == true && !marksCommitted ? nil : tally
-    }
-
     // MARK: Entries
 
     /// The last index of the longest log.
@@ -160,6 +163,8 @@ package final class Scene: Localizing {
         package let named: ClosedRange<LogIndex>?
         /// Those that a leader is asking about.
         package let probed: [LogIndex]
+        /// The nextIndex of each log that is under repair.
+        package let resumed: [LogIndex]
         /// Where logs begin to conflict.
         package let conflicting: [LogIndex]
         package let nextToCommit: LogIndex
@@ -171,6 +176,7 @@ package final class Scene: Localizing {
         EntriesOfInterest(
             selected: cursor.indexInView, named: viewpoint.page?.focus.entries,
             probed: nodes.compactMap { $0.check?.probed.index }.filter { $0 > 0 },
+            resumed: nodes.compactMap { $0.repairProgress?.indexes.next },
             conflicting: nodes.compactMap { $0.log.conflict },
             nextToCommit: committed + 1, latestWrite: cluster.latestSingleWrite)
     }

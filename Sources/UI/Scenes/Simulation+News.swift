@@ -21,6 +21,21 @@ extension Simulation {
         campaign.outcome == .running && !cannotWin(campaign)
     }
 
+    /// Whether a snapshot was loaded some time ago, or has failed and a newer one is under way.
+    func isOldNews(_ snapshot: SnapshotProgress) -> Bool {
+        let attempt: SnapshotAttempt = snapshot.attempt
+        if attempt.stage == .loaded, let end = attempt.times.loaded {
+            return now.elapsed(since: end) > options.tick * (2 * options.heartbeat)
+        }
+        guard attempt.failure != nil else { return false }
+        return snapshotAttempts.contains { other in
+            let isNewer: Bool = other.attempt.lastEvent > attempt.lastEvent
+            let isUnderWay: Bool = other.attempt.stage >= .chosen && other.stall == nil
+            return other.attempt.receiver == attempt.receiver && isNewer && isUnderWay
+                && !other.attempt.isOver
+        }
+    }
+
     /// At each node, the user's newest request, unless its answer is old.
     package var requestsInNews: [NodeID: UserRequest] {
         userRequests.filter { _, request in

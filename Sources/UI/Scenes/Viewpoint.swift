@@ -35,6 +35,8 @@ package struct Viewpoint {
     package var cursor = Cursor()
     /// The stop that the cursor is at.
     package var subject: StopSubject?
+    /// The event that the headline tells, at a stop or while the cluster plays.
+    package var toldEvent: Event?
     /// What the last step changed.
     package var changes: StepChanges?
 

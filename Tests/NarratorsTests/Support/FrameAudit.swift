@@ -3,6 +3,7 @@ import TerminalUI
 
 @testable import Narrators
 @testable import NodeTable
+@testable import PictureParts
 @testable import Visualizer
 
 /// Steps through a run with the keys, and reads from each frame whether it shows its history row.
@@ -60,14 +61,14 @@ struct FrameAudit {
             (kind, node, text) = ("compaction", event.node, index == 1 ? "1" : "1–\(index)")
         case .transfer(.transferStarted(_, let to, _, _)), .network(.sent(_, .snapshot, let to)):
             guard !model.world.network[event.node, to].isCut else { return }
-            (kind, node, text) = ("snapshot", to, "◄")
+            (kind, node, text) = ("snapshot", to, "snapshot")
         case .fact(.election(.roleChanged(let change))):
             let role = change.to == .leader ? "LEADER" : change.to == .candidate ? "candidate" : ""
             (kind, node, text) = ("role", event.node, role.isEmpty ? "term \(change.term)" : role)
         case .fact(.election(.voteGranted(_, _, _, let candidate, false))):
             (kind, node, text) = ("vote", event.node, "voted \(candidate)")
         case .fact(.leader(.commitAdvanced(_, let to, _, _))):
-            (kind, node, text) = ("commit", event.node, "LEADER \(to.index) ")
+            (kind, node, text) = ("commit", event.node, " \(commitWord) \(to.index) ")
         case .fact(.follower(.conflictTruncated)):
             (kind, node, text) = ("deletion", event.node, " deleted ")
         case .order(.crashed): (kind, node, text) = ("crash", event.node, "crashed")
@@ -77,6 +78,8 @@ struct FrameAudit {
         let band = band(of: node)
         if !band.contains(text) { wrong.append("\(event): no \"\(text)\" in \(band)") }
     }
+
+    private var commitWord: String { model.l10n.indexNames.commit }
 
     /// The text of a node's lines, with single blanks between the words.
     private func band(of node: NodeID) -> String {

@@ -120,7 +120,7 @@ struct HelpLookupTests {
     func everySymbol() throws {
         let source = try Repository.text("Sources/UI/TerminalUI/Text/Glyphs.swift")
         let glyphs = Set(source.filter { !$0.isASCII }.map(String.init))
-        #expect(glyphs.count > 40)
+        #expect(glyphs.count > 30)
         let legend = LegendSymbol.allCases.flatMap { symbol in
             [symbol.plainSample(Localizer(), .unicode), symbol.plainSample(Localizer(), .ascii)]
         }

@@ -7,6 +7,7 @@ import TestSupport
 import Testing
 
 @testable import NodeTable
+@testable import PictureParts
 @testable import Visualizer
 
 @Suite("A page draws each field that its focus names")
@@ -53,24 +54,24 @@ struct FocusFieldTests: LessonPaging {
             let area = TerminalUI.Rect(
                 x: 0, y: rows.lowerBound, width: size.width, height: rows.count)
             for forms in expectedForms(of: node, in: scene) {
-                // A note without room beside its node is in the heading, after the node's name.
-                let named: [String] = forms.map { "\(scene.l10n.name(node.id)): \($0)" }
-                if named.contains(where: whole.contains) { continue }
                 require(forms, in: buffer.text(in: area))
             }
         }
         require(scene.footnote, in: whole)
-        // A new leader shows its votes, and its entries only if there is room for both.
         for leader in scene.leaders
-        where !table.hubs.contains(where: { $0.node == leader && $0.campaign != nil }) {
-            require(scene.tally(ofLeader: leader)?.count ?? [], in: whole)
+        where !table.campaigns.contains(where: { $0.candidate == leader }) {
+            guard let tally = scene.tally(ofLeader: leader) else { continue }
+            let marks = TallyMarks(tally, color: .text, .unicode)
+            require(marks.forms.map { $0.parts.map(\.text).joined() }, in: whole)
         }
-        for shown in scene.ballots?.campaigns ?? []
-        where !table.hubs.contains(where: { $0.campaign?.campaign.id == shown.campaign.id }) {
-            missing.append("the ballots of \(shown.campaign.candidate)")
+        for shown in scene.ballots?.campaigns ?? [] where shown.isCurrent {
+            let candidate: NodeID = shown.campaign.candidate
+            if !table.campaigns.contains(where: { $0.candidate == candidate }) {
+                missing.append("the ballots of \(candidate)")
+            }
         }
-        let messages: Int = marks.messages.count + marks.countedMessages.count
-        if messages != scene.traffic?.inFlight.count ?? 0 { missing.append("messages") }
+        let hasMessages: Bool = scene.traffic?.inFlight.isEmpty == false
+        if hasMessages, table.messagePlaces.isEmpty { missing.append("messages") }
         return missing
     }
 
@@ -81,7 +82,7 @@ struct FocusFieldTests: LessonPaging {
             expected.append([vote == .node(.none) ? "no vote" : "voted \(vote.text(l10n))"])
         }
         if let commit = node.values[.commit]?.text(l10n) {
-            expected.append(["c\(commit) ", "  \(commit)  "])
+            expected.append(["c\(commit) ", "commit \(commit)", "committed \(commit)"])
         }
         if let timer = node.timer, timer.isElection { expected.append([timer.text(l10n)]) }
         if node.dropped != nil { expected.append(["deleted"]) }

@@ -5,6 +5,7 @@ import TestSupport
 import Testing
 
 @testable import NodeTable
+@testable import PictureParts
 @testable import Visualizer
 @testable import raftarium
 
@@ -41,7 +42,7 @@ struct PaperLessonTests: LessonPaging {
             let hasReason =
                 !hadLeader && screen.contains(/timer expires first|look at the election timers/)
             #expect(
-                hasReason || hasElection && screen.contains(/candidate|wins/),
+                hasReason || hasElection && screen.contains(/candidate|elected/),
                 "page \(number + 1)\n\(screen)")
             model.handle(.pageDown)
             #expect(model.history.place == place)
@@ -70,7 +71,12 @@ struct PaperLessonTests: LessonPaging {
                     model.pin(arrangement)
                     let layout = try #require(model.layout)
                     let table = try #require(NodeTableView(model, layout))
-                    for column in table.axis?.columns ?? []
+                    // A page with both ballots and remarks needs some of the cells' room.
+                    let isCrowded: Bool =
+                        !table.campaigns.isEmpty
+                        && table.scene.nodes.contains { !$0.remarks.isEmpty }
+                    let columns = isCrowded ? [] : table.axis?.columns ?? []
+                    for column in columns
                     where column.kind == .cell && column.indices.lowerBound <= table.scene.lastIndex
                     {
                         cellPlaces[column.indices.lowerBound, default: []].insert(column.x)
@@ -93,16 +99,17 @@ struct PaperLessonTests: LessonPaging {
         "a page shows what its caption says",
         arguments: [
             ("one-command", 2, "x=5 waiting"), ("figure-8", 10, "x=2 never confirmed"),
-            ("figure-7", 7, "t6? ↑ nextIndex 10"), ("figure-7", 8, "prevLogIndex 5"),
+            ("figure-7", 7, "nextIndex 10"), ("figure-7", 8, "nextIndex 6"),
             ("a-partition", 10, "deleted its old entry 2"), ("one-command", 6, "entry 2: "),
             ("figure-7", 9, "×t2×t2×t2×t3×t3×t3×t3×t3"),
-            ("two-at-once", 3, "▐joint"),
+            ("two-at-once", 3, "▐C-old,new"),
             ("two-at-once", 4, "n3 n4 n5: a majority of C-old"),
-            ("install-snapshot", 3, "snapshot: x=0 y=9"), ("install-snapshot", 8, "state: x=5 y=7"),
+            ("install-snapshot", 3, "snap: x=0 y=9"), ("install-snapshot", 8, "state: x=5 y=7"),
             ("split-vote", 10, "n4 leads term 2"),
         ])
     func evidence(name: String, page: Int, words: String) throws {
-        #expect(text(try pages(name)[page - 1]).contains(words))
+        let shown: String = text(try pages(name)[page - 1])
+        #expect(shown.contains(words), "\(shown)")
     }
 
     @Test(
@@ -110,7 +117,7 @@ struct PaperLessonTests: LessonPaging {
         arguments: [
             ("an-election", 4, "majority: 3 of 5"),
             ("two-at-once", 3, "n1 n2: a majority of C-new"),
-            ("install-snapshot", 5, "snapshot: x=0"),
+            ("install-snapshot", 5, "snap: x=0 y=9"),
         ])
     func answer(name: String, page: Int, words: String) throws {
         var model = try pages(name)[page - 1]

@@ -151,7 +151,7 @@ struct TimeTravelTests {
             press("s", on: &model)
             let changes = try #require(model.playback.changes)
             let table = try #require(model.layout.flatMap { NodeTableView(model, $0) })
-            let (screen, columns) = (screen(of: model), try #require(table.cards.commit).columns)
+            let (screen, columns) = (screen(of: model), table.slots.card.text)
             for node in model.world.nodes {
                 let y = try #require(table.point(of: node.id)).y
                 let digit = try #require(columns.last { !screen[$0, y].isBlank })

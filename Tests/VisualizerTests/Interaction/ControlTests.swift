@@ -3,6 +3,7 @@ import TerminalUI
 import Testing
 
 @testable import NodeTable
+@testable import PictureParts
 @testable import SideViews
 @testable import Visualizer
 
@@ -68,9 +69,10 @@ struct ControlTests {
         press("4", on: &model)
         let buffer = screen(of: model)
         let name = try #require(model.table.point(of: NodeID(4)))
-        #expect(buffer[name.x - 2, name.y].scalar == "►")
+        #expect(buffer[name.x - 1, name.y].scalar == "►")
         for y in try #require(model.table.layout.band(of: NodeID(4))).rows {
-            #expect(RootView(model).target(at: Point(x: 3, y: y)) == .cluster(.node(NodeID(4))))
+            #expect(
+                RootView(model).target(at: Point(x: name.x, y: y)) == .cluster(.node(NodeID(4))))
         }
     }
 

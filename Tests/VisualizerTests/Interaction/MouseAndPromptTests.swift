@@ -1,4 +1,5 @@
 @testable import NodeTable
+@testable import PictureParts
 import RaftSim
 import Narrators
 import TerminalUI
@@ -154,7 +155,7 @@ struct MouseAndPromptTests {
         }
         model.pause()
         #expect(model.world.nodes[3...].allSatisfy { $0.peer.raft.log.entries.lastIndex == 2 })
-        #expect(try model.band(of: 1).contains("■□□ entry 2: 1 of 3"))
+        #expect(try model.note(of: 1).contains(/^●○│○ .*can't commit/))
     }
 
     @Test("the wheel scrolls the pane under the pointer without moving the focus")

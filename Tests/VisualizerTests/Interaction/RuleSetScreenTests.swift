@@ -57,7 +57,7 @@ struct RuleSetScreenTests {
             "cluster nodes=3 rules=paper\ncampaign n1\nrun until leader\npropose n1 put x 1\n"
                 + "run until applied 1 on all\nrun 100ms\nrun until sent MsgApp")
         model.pin(.rows)
-        #expect(screen(of: model).text.contains("◄ AppendEntries (heartbeat)"))
+        #expect(screen(of: model).text.contains(/heartbeat\)? +n1 LEADER/))
         press("2\n", on: &model)
         #expect(screen(of: model).text.contains("lastApplied 1"))
         #expect(!screen(of: model).text.contains("also on its disk"))

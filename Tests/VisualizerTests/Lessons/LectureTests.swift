@@ -34,8 +34,7 @@ struct LectureTests {
         if lecture.model.world.leader == nil { lecture.type("s") }
         lecture.point("who is next?", most: 6) { lecture in
             lecture.type("x")
-            lecture.expect("× crashed")
-            lecture.expect("election timer")
+            lecture.expect(" crashed ")
             lecture.type("c")
             lecture.expect("starts an election for term 2")
             lecture.type("w")
@@ -90,7 +89,7 @@ struct LectureTests {
             lecture.wait(for: "n\(leader) stale LEADER")
             lecture.type("p\n")
             lecture.wait(seconds: 5)
-            lecture.expect("conflict")
+            lecture.expect("t1!")
             lecture.type("H")
             lecture.wait(for: "x=1 is lost: it was never committed")
             lecture.wait(seconds: 10)

@@ -201,7 +201,7 @@ struct TourTests {
     func tick() throws {
         var model: Model = try model()
         press("⇟p\n.", on: &model)
-        #expect(screen(of: model).text.ranges(of: "◄ x=1").count == 4)
+        #expect(screen(of: model).text.contains(/◄ ?x=1|x=1 ?►/))
     }
 
     @Test("the answer of w is on the page that tells of it, also after skipping")

@@ -24,18 +24,16 @@ struct BallotGridTests {
     private func text(_ script: String) -> String { screen(of: model(script)).text }
 
     @Test("a split vote stays until the next leader is established, and going back restores it")
-    func splitVote() {
+    func splitVote() throws {
         var model = model(Self.split, width: 80, height: 24)
-        let split = screen(of: model, glyphs: .ascii).text
-        #expect(split.contains(/n2 follower.*\n.*# yes .*no: voted n1/), "\(split)")
-        #expect(
-            split.contains("term 1: nobody can win")
-                && split.contains(/2 of 4 votes.*\n.*cannot win/))
+        #expect(try model.ballot(of: 2, for: 1) == "● yes counted")
+        #expect(try model.ballot(of: 2, for: 4) == "no voted n1")
+        #expect(try model.ballot(of: 4, for: 4) == "●●○│○ can't win")
         model.perform("run until leader")
         let (moves, campaigns) = (model.history.moves, model.world.campaigns.all)
-        #expect(screen(of: model).text.contains(/(term |t)1: no winner/))
+        #expect(try model.table.campaigns.contains { $0.outcome == .won })
         model.perform("run 20s")
-        #expect(!screen(of: model).text.contains("vote for"))
+        #expect(try model.table.campaigns == [])
         model.jump(toMove: moves)
         #expect(model.world.campaigns.all == campaigns)
     }
@@ -43,10 +41,10 @@ struct BallotGridTests {
     @Test(
         "the grid and W take a lost request as final only without resends",
         arguments: ["on", "off"])
-    func lostRequests(resend: String) {
+    func lostRequests(resend: String) throws {
         var model = model(
             "cluster nodes=3 rules=paper resend=\(resend); isolate n1; campaign n1; run 20ms")
-        #expect(screen(of: model).text.contains("cannot win") == (resend == "off"))
+        #expect(try model.ballot(of: 1, for: 1).hasSuffix("can't win") == (resend == "off"))
         press("W", on: &model)
         #expect(screen(of: model).text.contains("can no longer win") == (resend == "off"))
     }
@@ -66,7 +64,8 @@ struct BallotGridTests {
         var model = model("campaign n1; run 60ms; isolate n5; run until n5.term == 40 within 20s")
         model.update(.goStart)
         model.update(.goTip)
-        #expect(screen(of: model).text.contains(/t(erms )?2–39/))
+        press("5lh", on: &model)
+        #expect(screen(of: model).text.contains(/t(erm )?2–39/))
     }
 
     @Test("joint consensus has two tallies, and a learner is not asked")
@@ -74,8 +73,8 @@ struct BallotGridTests {
         let text = text(
             "cluster nodes=5 learners=n4,n5; campaign n1; run 60ms;"
                 + "change n1 v4 r3 transition=explicit; run 100ms; campaign n4; run 4ms")
-        #expect(text.contains(#/old 0( of |/)3, new 1( of |/)3/#), "\(text)")
-        #expect(text.contains(/n5 learner.*\n.*not a voter/))
+        #expect(text.contains(/○○│○\+●○│○ *\n.*needs 2 old, 2 new/), "\(text)")
+        #expect(text.contains(/n5 learner.*not a voter/))
     }
 
     @Test("enter opens a cell's request and reply, w explains the vote, and esc returns")
@@ -91,22 +90,14 @@ struct BallotGridTests {
         #expect(LinearNodePresenter(model).nodes().last?.contains("n2, no: voted n1") == true)
     }
 
-    @Test("what does not fit is named, and the cursor brings it into view")
-    func folding() {
-        let campaigns = (1...5).map { "campaign n\($0);" }.joined()
+    @Test("a candidate without a column has its tally as its note, and gets one when selected")
+    func tooManyCandidates() throws {
+        let campaigns = (1...12).map { "campaign n\($0);" }.joined()
         var model = model("cluster nodes=63;" + campaigns + "run 3ms", width: 80, height: 24)
-        #expect(screen(of: model).text.contains("n4 n5 also campaigned in term 1"))
-        press("l", on: &model)
-        #expect(screen(of: model).text.contains(/n5 +candidate.*1 of 63/))
-    }
-
-    @Test("a selected candidate gets a column, even if its campaign did not fit")
-    func selectedCandidate() {
-        let campaigns = (1...5).map { "campaign n\($0);" }.joined()
-        var model = model("cluster nodes=9;" + campaigns + "run 3ms", width: 80, height: 24)
-        #expect(!screen(of: model).text.contains("for n5?"))
-        press("5", on: &model)
-        #expect(screen(of: model).text.contains("for n5?"))
+        #expect(try !model.table.campaigns.contains { $0.candidate == NodeID(12) })
+        #expect(try model.note(of: 12).hasPrefix("1/63 votes"))
+        model.selectedNode = NodeID(12)
+        #expect(try model.ballot(of: 12, for: 12) == "1/63")
     }
 
     @Test("a log gets what its lines support")
@@ -121,8 +112,8 @@ struct BallotGridTests {
         let walkthrough = try Walkthrough(SessionParser().parse(Array(script.utf8)))
         let text = screen(of: Model(walkthrough: walkthrough, size: Size(width: 120, height: 40)))
             .text
-        #expect(text.contains("no: voted S3") && text.contains("arrival unknown"))
-        #expect(text.contains(/S3 .*\n.*answer unknown/) && text.contains("at least 1 of 3"))
+        #expect(text.contains(/S2 .* no .*\n.*applied \? +voted S3/))
+        #expect(text.contains(/S3 .*answer unknown/) && text.contains("has at least 1"))
     }
 
     @Test(
@@ -136,9 +127,8 @@ struct BallotGridTests {
             for _ in 0..<8 {
                 model.perform("run 3ms")
                 let (table, buffer) = (try model.table, screen(of: model))
-                for hub in table.hubs {
-                    guard let campaign = hub.campaign?.campaign else { continue }
-                    try check(campaign, in: hub.columns, hasWires: hub.hasWires, table, buffer)
+                for column in table.right.votes.columns {
+                    try check(column, table, buffer)
                     checked += 1
                 }
             }
@@ -146,63 +136,55 @@ struct BallotGridTests {
         #expect(checked > 4)
     }
 
-    private func check(
-        _ campaign: Campaign, in columns: Range<Int>, hasWires: Bool, _ table: NodeTableView,
-        _ buffer: ScreenBuffer
-    ) throws {
-        let votes = campaign.votes.granted
-        for (node, _) in table.layout.nodes {
-            // The first column begins at the end of each log.
-            let start: Int =
-                table.hubs[0].columns == columns ? table.cards.end - 1 : columns.lowerBound
-            let cell: String = try table.text(of: node, in: start..<columns.upperBound, on: buffer)
+    private func check(_ column: VoteTable.Column, _ table: NodeTableView, _ buffer: ScreenBuffer)
+        throws
+    {
+        let campaign: Campaign = column.campaign
+        let votes: NodeSet = campaign.votes.granted
+        for (node, _) in table.layout.nodes where table.rowEnds.voters.contains(node) {
+            let cell: String = try table.words(of: node, in: column.columns, on: buffer)
+            #expect(!cell.isEmpty, "\(buffer.text)")
             guard node != campaign.candidate else {
-                let share = cell.firstMatch(of: /(\d)( of |\/)\d/)
-                #expect(share.flatMap { Int($0.1) } == votes.count, "\(buffer.text)")
+                let fraction: Int? = cell.firstMatch(of: /(\d)\/\d/).flatMap { Int($0.1) }
+                #expect(fraction ?? cell.count { $0 == "●" } == votes.count, "\(buffer.text)")
                 continue
             }
-            #expect(cell.contains("■") == votes.contains(node), "\(buffer.text)")
-            // The column of an earlier campaign has only its answers.
-            guard hasWires else { continue }
-            if campaign[node].stage == .request(.inFlight) { #expect(cell.contains("◄")) }
-            if campaign[node].stage == .reply(.inFlight) { #expect(cell.contains("►")) }
+            #expect(cell.contains("●") == votes.contains(node), "\(buffer.text)")
+            if case .no = campaign[node].answer { #expect(cell.hasPrefix("no"), "\(buffer.text)") }
         }
     }
 
-    @Test("with little room, the note on hidden campaigns stays clear of the last index")
-    func noteAmongIndexes() {
-        let script: String =
-            "cluster nodes=7 seed=3; run 600ms; propose leader put x 1; run 100ms; crash leader;"
-            + "run 20ms; timers align; run 321ms"
-        let text: String = screen(of: model(script, width: 80, height: 24)).text
-        #expect(text.contains(/entry 1 +2 {3,}\+6 campaigns/), "\(text)")
+    @Test("seven candidates at 80x24 have a tally each")
+    func sevenCandidates() throws {
+        let campaigns: String = (1...7).map { "campaign n\($0);" }.joined()
+        let model = model("cluster nodes=7;" + campaigns + "run 3ms", width: 80, height: 24)
+        for node in 1...7 { #expect(try model.ballot(of: node, for: node).hasPrefix("1/7")) }
     }
 
-    @Test("three rivals at 80x24 have a column each, and each refusal keeps its reason")
+    @Test("three rivals at 80x24 have a column each, and each refusal has its reason")
     func threeRivals() throws {
         var model = model(
             "cluster nodes=5 latency=10ms; campaign n5; run 99ms; propose n5 put x 1; run 99ms;"
                 + "crash n5; campaign n1; campaign n2; campaign n3", width: 80, height: 24)
-        var refusals = 0
+        var (refusals, traveling) = (0, 0)
         for _ in 0..<8 {
             model.perform("run 3ms")
             let (table, buffer) = (try model.table, screen(of: model))
-            #expect(table.hubs.count { $0.campaign?.isCurrent == true } == 3)
-            for hub in table.hubs {
+            #expect(table.campaigns.count == 3)
+            for column in table.right.votes.columns {
                 for (node, _) in table.layout.nodes {
-                    guard case .no(.votedFor(let rival))? = hub.campaign?.campaign[node].answer
-                    else {
-                        continue
-                    }
-                    let cell: String = try table.text(of: node, in: hub.columns, on: buffer)
-                    #expect(
-                        cell.contains("voted \(rival)") || cell.contains("for \(rival)"),
-                        "\(buffer.text)")
+                    let ballot: Ballot = column.campaign[node]
+                    guard case .no(.votedFor(let rival))? = ballot.answer else { continue }
+                    let cell: String = try table.words(of: node, in: column.columns, on: buffer)
+                    let isTraveling: Bool = ballot.stage == .reply(.inFlight)
+                    #expect(cell.contains("voted \(rival)"), "\(buffer.text)")
+                    #expect(cell.contains(/sent|in flight/) == isTraveling, "\(buffer.text)")
                     refusals += 1
+                    traveling += isTraveling ? 1 : 0
                 }
             }
         }
-        #expect(refusals > 8)
+        #expect(refusals > 8 && traveling > 0)
     }
 
     @Test("in the ballot grid, D and + act on the message, and x on the node")

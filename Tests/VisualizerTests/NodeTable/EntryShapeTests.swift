@@ -5,6 +5,7 @@ import TestSupport
 import Testing
 
 @testable import NodeTable
+@testable import PictureParts
 @testable import Scenes
 @testable import TerminalUI
 @testable import Visualizer
@@ -15,8 +16,6 @@ struct EntryShapeTests {
     private struct Outline: Hashable {
         let scalar: Unicode.Scalar
         let hasGround: Bool
-        let isLighterShape: Bool
-        let isUnderlined: Bool
     }
 
     private func outline(
@@ -29,32 +28,27 @@ struct EntryShapeTests {
         Canvas.draw(in: buffer.bounds, on: &buffer, hasTints: hasTints) {
             cell.draw(in: 0..<width, band, on: &$0)
         }
-        #expect(buffer.text.contains("t2"))
+        #expect(buffer.text.contains(/t2|2!/))
         return buffer.cells.map { cell in
             let fill: Fill? = cell.modifiers.fill
             let isShape: Bool = cell.modifiers.contains(.shape)
             return Outline(
                 scalar: cell.scalar,
                 hasGround: !isShape
-                    && (fill == .deep || fill == .pale && hasTints && cell.style == Ink.gray.style),
-                isLighterShape: hasTints && isShape && (fill == .bright || cell.style == .border),
-                isUnderlined: cell.modifiers.contains(.underlined))
+                    && (fill == .deep || fill == .pale && hasTints && cell.style == Ink.gray.style))
         }
     }
 
     @Test(
-        "the five states differ without color, at every size, in ASCII, and in a crashed node",
+        "the four states differ without color, at every size, in ASCII, and in a crashed node",
         arguments: 1...NodeTableMetrics.spacedLines, [3, 4, 6, 11])
     func states(lines: Int, width: Int) {
-        let states: [(EntryState, isApplied: Bool)] = [
-            (.memory, false), (.stored, false), (.committed, false), (.committed, true),
-            (.conflicting, false),
-        ]
+        let states: [EntryState] = [.memory, .stored, .committed, .conflicting]
         for glyphs in Glyphs.symbolSets {
             for (hasTints, isGray) in [(true, false), (true, true), (false, false), (false, true)] {
-                let outlines: [[Outline]] = states.map { state, isApplied in
+                let outlines: [[Outline]] = states.map { state in
                     let cell = EntryCell(
-                        term: 2, state: state, labels: ["t2"], isApplied: isApplied,
+                        term: 2, state: state, labels: ["t2", "2"],
                         isUnwritten: state == .memory, isGray: isGray)
                     return outline(of: cell, width: width, lines: lines, glyphs, hasTints: hasTints)
                 }

@@ -5,6 +5,7 @@ import TestSupport
 import Testing
 
 @testable import NodeTable
+@testable import PictureParts
 @testable import Visualizer
 
 /// Reads the cells of the log grid back from the screen and compares them with the simulation.
@@ -30,7 +31,7 @@ private struct GridReader {
         (self.model, self.table, self.axis) = (model, table, axis)
         buffer = screen(of: model, glyphs: model.glyphs)
         logs = model.world.nodes.map(NodeStatus.init)
-        for (node, band) in table.layout.nodes where band.rail < layout.table?.maxY ?? 0 {
+        for (node, band) in table.layout.nodes where band.lastRow < layout.table?.maxY ?? 0 {
             check(logs[node.arrayIndex], band)
         }
         checkLabels(layout.table?.y ?? 0)
@@ -60,9 +61,6 @@ private struct GridReader {
     private mutating func check(_ node: NodeStatus, _ band: Band) {
         let truth = truth(of: node)
         let shown = table.scene[node.id]
-        // An entry is drawn as applied one step before the Raft module is told so.
-        let pending = model.world.nodes[node.id.arrayIndex].pendingAdvance?.applied ?? 0
-        let applied = max(node.applied, min(pending, node.commit))
         // A snapshot has its own tests.
         guard shown.incomingSnapshot == nil else { return }
         let compacted = shown.log.compacted
@@ -78,14 +76,17 @@ private struct GridReader {
                 expect(!text.contains(/^.?.?t\d+ ?.?$/), "\(node.id) has no \(column.indices)")
                 continue
             }
-            // A fold looks like its newest entry.
+            // A fold ends with the color and the state of its newest entry.
             let index = min(column.indices.upperBound, node.log.lastIndex)
+            let isFold: Bool = index > column.indices.lowerBound
             let (term, seen) = truth[index - 1]
             let found = read(column.x..<column.end, band, isGray: shown.isGray)
             let name = "\(node.id) \(column.indices)"
-            let labels =
-                column.isCell
-                ? ["t\(term)", "term \(term)"] : ["\(model.glyphs.ellipsis)", "\(term)"]
+            let count = "\(model.glyphs.times)\(index - column.indices.lowerBound + 1)"
+            let labels: [String] =
+                isFold
+                ? ["\(term)", count, "\(model.glyphs.ellipsis)"]
+                : ["t\(term)", "term \(term)", "\(term)!"]
             expect(
                 labels.contains { found.text.contains($0) },
                 "\(name) of term \(term) reads \(found.text)")
@@ -95,9 +96,14 @@ private struct GridReader {
             guard !marked.contains(where: { $0.map(column.indices.contains) == true }) else {
                 continue
             }
+            // A fold tells only whether its entries are committed.
+            guard !isFold else {
+                let end = read(column.end - 1..<column.end, band, isGray: shown.isGray)
+                let isSolid: Bool = end.seen == .committed
+                expect(shown.isGray || isSolid == (seen == .committed), "\(name) is \(seen)")
+                continue
+            }
             expect(found.seen == seen, "\(name) is \(seen), but looks \(found.seen)")
-            guard seen == .committed else { continue }
-            expect(found.isApplied == (index <= applied), "\(name): applied is \(index <= applied)")
         }
         guard compacted > 0 else { return }
         let range = read(axis.start..<axis.right(of: compacted), band, isGray: false)
@@ -108,7 +114,7 @@ private struct GridReader {
 
     /// Infers a block's state from its characters and modifiers alone.
     private func read(_ columns: Range<Int>, _ band: Band, isGray: Bool) -> (
-        seen: Seen, isApplied: Bool, text: String, styles: Set<StyleRole>
+        seen: Seen, text: String, styles: Set<StyleRole>
     ) {
         let cells: [Cell] = band.rows.flatMap { y in columns.map { buffer[$0, y] } }
         let text = String(String.UnicodeScalarView(cells.map(\.scalar)))
@@ -123,14 +129,7 @@ private struct GridReader {
             } else {
                 .stored
             }
-        let isApplied: Bool = columns.contains { x in
-            let cell: Cell = buffer[x, band.rail]
-            let isHighlight: Bool = cell.modifiers.fill == .bright || cell.style == .border
-            return band.base == nil
-                ? cell.modifiers.contains(.underlined)
-                : isHighlight || Character(cell.scalar) == model.glyphs.heavyLine
-        }
-        return (seen, isApplied, text, Set(cells.map(\.style)))
+        return (seen, text, Set(cells.map(\.style)))
     }
 
     /// Each index in the heading is above its own column, and a click there finds that entry.
@@ -141,15 +140,10 @@ private struct GridReader {
             guard x >= axis.start, x < axis.end, buffer[x, y].style == .textDim,
                 let first = Int(match.1)
             else { continue }
-            // As in "+11 campaigns", which may have no room elsewhere.
-            if row[..<match.range.lowerBound].last == "+" { continue }
             let indices = first...(match.2.flatMap { Int($0) } ?? first)
-            // Some folds name only their last index.
-            let isEnd: Bool = row[..<match.range.lowerBound].last == model.glyphs.ellipsis
             expect(
                 axis.columns.contains {
-                    (isEnd ? $0.indices.upperBound == first : $0.indices == indices)
-                        && ($0.x..<$0.end).overlaps(x..<x + match.0.count)
+                    $0.indices == indices && ($0.x..<$0.end).overlaps(x..<x + match.0.count)
                 },
                 "the label \(indices) is above another column")
         }
@@ -173,13 +167,10 @@ private struct GridReader {
             zip(ends, axis.columns).allSatisfy { $0 + 1 == $1.indices.lowerBound }
                 && ends.last == axis.last,
             "the columns do not cover each index once")
-        let wires: Int = table.hubs.map(\.columns.lowerBound).min() ?? table.right
-        expect(
-            axis.last == 0 || axis.end <= wires || axis.columns.count < 2,
-            "the logs cover the wires")
-        guard axis.hasFolds else { return }
-        let wide = axis.columns.count { $0.isCell && $0.width >= ColumnWidth.leastFullCell }
-        expect(wide <= 1, "\(wide) cells have commands beside a fold")
+        expect(axis.end <= table.right.note.lowerBound, "the logs cover the notes")
+        guard axis.columns.contains(where: { $0.kind == .fold }) else { return }
+        let wide = axis.columns.count { $0.isCell && $0.width > LogNeeds.leastFullCell }
+        expect(wide <= 2, "\(wide) cells have commands beside a fold")
     }
 }
 
@@ -287,17 +278,17 @@ struct LogGridTests {
     }
 
     @Test(
-        "beside a fold, a single write has its command and a batch has none",
+        "beside a fold, the newest entry has its command",
         arguments: ["n1", "n2"])
     func latestWrite(node: String) throws {
         var model = modelAfter(
             "cluster nodes=5 gc-limit=1000\ncampaign n1\nrun 60ms",
             size: Size(width: 80, height: 24))
         press("PP:run 200ms\n", on: &model)
-        #expect(
-            try model.band(of: 1).contains(/…t1.*( t1){11}/) && !model.band(of: 1).contains("put"))
+        let band: String = try model.band(of: 1)
+        #expect(band.contains(/\ 1–\d+ .*▐(put j2?|compact)▌/), "\(band)")
         press(":propose \(node) put q 7\n:run 60ms\n", on: &model)
-        #expect(try model.band(of: 1).contains(/…t1.*\n.*▐ ?q=7/))
+        #expect(try model.band(of: 1).contains(/\ 1–\d+ .*▐ ?q=7/))
     }
 
     @Test("the cursor's entry keeps a cell wherever it is in a long log")

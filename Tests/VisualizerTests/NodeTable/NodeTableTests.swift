@@ -4,6 +4,7 @@ import TestSupport
 import Testing
 
 @testable import NodeTable
+@testable import PictureParts
 @testable import Visualizer
 
 /// The node table is accurate at every size, and its layout is stable.
@@ -34,34 +35,32 @@ struct NodeTableTests {
         run 100ms
         """
 
-    @Test("a card has the term and both indexes, and selecting it adds the vote and the data")
+    @Test("a card has the term, the vote and both indexes, and selecting it adds the data")
     func numbers() throws {
         var model = rows(NodeTableTests.partitioned)
         for status in model.world.nodes.map(NodeStatus.init) {
-            let number = Int(status.id.rawValue)
-            let values = "term \(status.term) c\(status.commit) a\(status.applied)"
-            #expect(try model.card(of: number).hasSuffix(values))
+            let values =
+                "c\(status.commit) a\(status.applied) term \(status.term) voted \(status.vote)"
+            #expect(try model.card(of: Int(status.id.rawValue)).hasSuffix(values))
         }
         #expect(try model.card(of: 2).hasPrefix("n2 stale LEADER"))
-        #expect(try !model.band(of: 4).contains("voted"))
+        #expect(try !model.note(of: 4).contains("x=5"))
         press("4", on: &model)
-        #expect(
-            try model.band(of: 4).contains("data: x=5") && model.band(of: 4).contains("voted n3"))
+        #expect(try model.note(of: 4).contains("data: x=5"))
     }
 
     @Test("matchIndex and nextIndex are shown for a follower that lacks entries or is selected")
     func progress() throws {
         var model = rows(
             NodeTableTests.partitioned + "\ncrash n5\npropose n3 put y 1\nrun 99ms", 120, 40)
-        #expect(try model.band(of: 5).contains("n3: matchIndex 4, nextIndex"))
-        #expect(try !model.band(of: 4).contains("matchIndex"))
+        #expect(try model.note(of: 5).contains(/n3: match(Index)? 4, next/))
+        #expect(try !model.note(of: 4).contains("match"))
         press("4", on: &model)
         let known = try #require(model.world.nodes[2].peer.raft.progress(of: NodeID(4)))
-        #expect(
-            try model.band(of: 4).contains("n3: matchIndex \(known.match), nextIndex \(known.next)")
-        )
+        let note: String = try model.note(of: 4).replacing("Index", with: "")
+        #expect(note.contains("n3: match \(known.match), next \(known.next)"))
         for line in ["heal", "run 200ms"] { model.setUp(line) }
-        #expect(try model.band(of: 4).contains(/[^:] matchIndex/), "one leader needs no name")
+        #expect(try model.note(of: 4).hasPrefix("match"), "one leader needs no name")
     }
 
     @Test("the leader is the only bright card, and a crashed node is gray but for one word")
@@ -71,9 +70,12 @@ struct NodeTableTests {
         let (table, buffer) = (try model.table, screen(of: model))
         let end: Int = try #require(table.axis).end
         for (node, band) in table.layout.nodes {
-            let name: Cell = buffer[table.cards.card.lowerBound + 1, band.text.lowerBound]
+            let name: Cell = buffer[table.slots.card.columns.lowerBound + 1, band.text.lowerBound]
             #expect((name.modifiers.fill == .bright) == (node == NodeID(1)))
-            let styles = Set(band.rows.flatMap { y in (0..<end).map { buffer[$0, y].style } })
+            let styles = Set(
+                band.rows.flatMap { y in
+                    (table.slots.wires.upperBound..<end).map { buffer[$0, y].style }
+                })
             let isGray: Bool = styles.isSubset(of: [.background, .border, .messageLost, .roleDown])
             #expect(isGray == (node == NodeID(3)), "\(styles)")
         }
@@ -164,24 +166,6 @@ struct NodeTableTests {
         #expect(try model.band(of: 1).contains(/nothing from n3|n3→n1 cut|◄×/))
     }
 
-    @Test("a message's label moves from sender to receiver as time passes")
-    func travelling() throws {
-        var model = rows(
-            "cluster nodes=3 latency=10ms\ncampaign n1\nrun until leader == n1\nrun 60ms", 200, 60)
-        model.perform("propose n1 put x 2")
-        var columns: [Int] = []
-        for _ in 0..<8 {
-            if let line = lines(model).first(where: { $0.contains("◄ x=2") }) {
-                columns.append(
-                    line.distance(from: line.startIndex, to: try #require(line.firstIndex(of: "◄")))
-                )
-            }
-            model.perform("run 1ms")
-        }
-        #expect(columns.count > 4 && columns.first ?? 0 > columns.last ?? 0)
-        #expect(columns == columns.sorted(by: >), "it never goes back")
-    }
-
     @Test("an entry lost in the last step is noted until the next step")
     func removed() {
         var model = rows(
@@ -201,7 +185,7 @@ struct NodeTableTests {
     func pointing(width: Int, height: Int) throws {
         let model = rows(
             "cluster nodes=3 latency=10ms\ncampaign n1\nrun until leader == n1\nrun 100ms\n"
-                + "propose n1 put x 1\nrun 5ms", width, height)
+                + "propose n1 put x 1\nrun 8ms", width, height)
         let lines = lines(model)
         func target(_ text: String) throws -> PointerTarget? {
             let y = try #require(lines.dropFirst(3).firstIndex { $0.contains(text) })
@@ -210,8 +194,8 @@ struct NodeTableTests {
             return RootView(model).target(at: Point(x: x, y: y))
         }
         #expect(try target("n2 follower") == .cluster(.node(NodeID(2))))
-        #expect(try target("x=1") == .cluster(.entry(NodeID(1), 2)))
-        guard case .cluster(.message(let number))? = try target("◄ x=1") else {
+        #expect(try target("noop") == .cluster(.entry(NodeID(1), 1)))
+        guard case .cluster(.message(let number))? = try target("x=1 ►") else {
             Issue.record("no message there")
             return
         }
@@ -242,24 +226,25 @@ struct NodeTableTests {
     }
 
     @Test(
-        "while the logs grow, the rows and the port stay in place, and the panel goes once", .slow)
+        "while the logs grow, the cards and the logs stay in place", .slow)
     func stable() throws {
         for (width, height) in [(60, 16), (80, 24), (100, 30), (120, 40), (200, 60)] {
             var model = rows(
                 "cluster nodes=5 seed=11 gc-limit=1000\nrun until leader\nrun 50ms", width, height)
             var places: Set<[ScreenLayout.Slot]> = []
-            var ports: Set<Int> = []
+            var notes: [Int] = []
             var starts: [Int] = []
             for _ in 0..<30 {
                 for key in 0..<3 { model.perform("propose leader put k\(key) 1") }
                 model.perform("run 30ms")
                 let table = try model.table
                 places.insert(try #require(model.layout).slots)
-                ports.formUnion(table.hubs.map(\.columns.upperBound))
+                notes.append(table.right.note.lowerBound)
                 starts.append(try #require(table.axis).start)
             }
             let moves: Int = zip(starts, starts.dropFirst()).count { $0 != $1 }
-            #expect(places.count == 1 && ports.count == 1 && moves <= 1, "\(width)")
+            #expect(places.count == 1 && moves == 0, "\(width)")
+            #expect(notes == notes.sorted(), "the notes never move back at \(width) columns")
         }
     }
 
@@ -269,10 +254,10 @@ struct NodeTableTests {
             let model = rows("cluster nodes=\(nodes)\ncampaign n2\nrun 90ms", width, height)
             let card: String = try model.card(of: 1)
             #expect(card.contains(/^n1 follower .*(t1|term 1)/), "\(card)")
-            #expect(card.contains(#/c1 a1| 1 1 /#), "\(card)")
+            #expect(card.contains(#/c1 a1|commit 1 .*applied 1/#), "\(card)")
             let (table, buffer) = (try model.table, screen(of: model))
             let band = try #require(table.layout.band(of: NodeID(1)))
-            let edge: Cell = buffer[table.cards.card.lowerBound, band.rail]
+            let edge: Cell = buffer[table.slots.card.columns.lowerBound, band.lastRow]
             #expect(edge.style == .timerLow || edge.modifiers.contains(.underlined))
         }
     }

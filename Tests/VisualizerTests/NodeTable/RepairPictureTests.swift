@@ -5,6 +5,7 @@ import TestSupport
 import Testing
 
 @testable import NodeTable
+@testable import PictureParts
 @testable import Visualizer
 
 @Suite("The picture of a log repair")
@@ -32,8 +33,8 @@ struct RepairPictureTests {
         user.model.glyphs = glyphs
         let models: [Model] = user.stops { $0.model }
         let expected: [[String]] = [
-            ["t2?", "prevLog"], ["t2?", "missing", " no"], ["t2?", "prevLog"],
-            ["t2?", "t1, not t2", " no"], ["t1?", "prevLog"], ["t1?", "deleted"],
+            ["t2?", "\(glyphs.nextIndex)next"], ["t2?", "missing", " no"], ["t2?", "prev"],
+            ["t2?", "t1, not t2", " no"], ["t1?", "prev"], ["t1?", "deleted"],
         ]
         try #require(models.count > expected.count)
         for (model, words) in zip(models, expected) {

@@ -65,17 +65,20 @@ struct RequestPictureTests {
         let model: Model = model(
             "propose n3 put x 1; run 20ms; partition n2 n3; propose n2 put x 2; run 20ms")
         let band: String = try model.band(of: 3)
-        #expect(band.contains("needs 3") && band.contains("x=1: OK"), "\(band)")
+        #expect(band.contains("entry ") && band.contains("x=1: OK"), "\(band)")
     }
 
-    @Test("the key that differs is shown, also in rows of one line", arguments: [5, 15])
-    func differingKey(nodes: Int) throws {
+    @Test(
+        "the key that differs is shown, also in rows of one line",
+        arguments: [(5, "isolate n5"), (15, "link n3 n5 latency=1s")])
+    func differingKey(nodes: Int, fault: String) throws {
         let writes: String = ["a", "z", "b"].map { "propose n3 put \($0) 1; " }.joined()
         var model: Model = model(
-            writes + "run 50ms; crash n5; propose n3 put z 2; run 200ms", options: "nodes=\(nodes)")
+            writes + "run 50ms; \(fault); propose n3 put z 2; run 80ms",
+            options: "nodes=\(nodes)")
         model.size = Size(width: 120, height: 24)
-        #expect(try model.band(of: 5).contains(/data: .*z=1/))
-        #expect(try model.band(of: 1).contains(/data: .*z=2/))
+        #expect(try model.note(of: 5).contains("z=1"))
+        #expect(try model.note(of: 1).contains("z=2"))
     }
 
     @Test("a request without a reply has no reply in its chart")

@@ -6,6 +6,7 @@ import TestSupport
 import Testing
 
 @testable import NodeTable
+@testable import PictureParts
 @testable import Scenes
 @testable import Visualizer
 
@@ -55,7 +56,9 @@ struct SnapshotPictureTests {
                 "n5 has loaded n3's snapshot into its data",
             ])
         press("5", on: &model)
-        #expect(try model.band(of: 5).contains(/x=2|41 keys/))
+        var wide: Model = model
+        wide.size = Size(width: 120, height: 36)
+        #expect(try wide.note(of: 5).contains(/x=2|41 keys/))
         press("⎋S", on: &model)
         #expect(
             try model.band(of: 5).contains(/installed(.|\n)*not loaded/),
@@ -74,7 +77,7 @@ struct SnapshotPictureTests {
         press("s", on: &model)
         #expect(model.headline.text == "n3 deletes the entries through index 42 from its disk")
         #expect(try !model.band(of: 3).contains("on disk"))
-        #expect(try model.band(of: 5).contains("needs a snapshot"))
+        #expect(try model.note(of: 5).contains(/needs (a )?snapshot/))
     }
 
     @Test(
@@ -118,7 +121,7 @@ struct SnapshotPictureTests {
             Self.midway + "crash n3; run until leader; run until transfers == 1; run 8ms")
         #expect(
             model.headline.more == "the transfer started over, because n3 crashed while sending")
-        #expect(try model.band(of: 5).contains(/snapshot.* from n\d/))
+        #expect(try model.band(of: 5).contains(/snapshot 1–\d+/))
         model.perform("run 200ms")
         #expect(try !model.band(of: 5).contains("snapshot"))
     }
@@ -150,7 +153,7 @@ struct SnapshotPictureTests {
                 #expect([.inFlight, .received].contains(chunks[chunk.number]))
             }
             #expect(
-                SnapshotFrame.slots(for: chunks, count: 3).contains(.lost) == chunks.contains(.lost)
+                SnapshotWords.slots(for: chunks, count: 3).contains(.lost) == chunks.contains(.lost)
             )
         }
         #expect(seen.count == 4)

@@ -5,6 +5,7 @@ import TestSupport
 import Testing
 
 @testable import NodeTable
+@testable import PictureParts
 @testable import Visualizer
 
 @Suite("Each mark of the table has one meaning")
@@ -31,14 +32,6 @@ struct TableMarkTests {
         #expect(lines(2) == ["Entry 2", "It is committed."])
         #expect(lines(5) == lines(3) && lines(3).last == "leader has it.")
         #expect(lines(6).last == "n2")
-    }
-
-    @Test("a leader that has stepped down has no rail")
-    func formerLeader() throws {
-        var model = model("campaign n1\nrun 100ms")
-        #expect(try model.band(of: 1).contains(/━{20}/))
-        model.setUp("campaign n2\nrun until n1.role == follower")
-        #expect(try !model.band(of: 1).contains(/━{20} +n1/))
     }
 
     @Test("the cursor changes neither the fill nor the color of a cell")
@@ -72,7 +65,7 @@ struct TableMarkTests {
             """)
         #expect(model.world.leader == nil)
         #expect(try model.band(of: 1).contains("!"))
-        #expect(screen(of: model).text.contains("conflicts with committed entries"))
+        #expect(try model.note(of: 1).contains("will be overwritten"))
     }
 
     @Test("the heading says what is committed when the only node that knew it crashes")
@@ -107,9 +100,9 @@ struct TableMarkTests {
             model.clearNotice()
             return screen(of: model).text
         }
-        #expect(text().contains("■ committed") && !text().contains("port"))
+        #expect(text().contains("■ committed") && !text().contains("entry's term"))
         press("K", on: &model)
-        #expect(text().contains("■ committed") && text().contains("port"))
+        #expect(text().contains("■ committed") && text().contains("entry's term"))
         #expect(try model.table.layout.nodes.map(\.band.rows) == rows)
         press("K", on: &model)
         #expect(!text().contains("■ committed") && !text().contains("space play"))
@@ -139,16 +132,16 @@ struct TableMarkTests {
             size: Size(width: 80, height: 24))
     }
 
-    @Test("the newest entries have commands, and the data is labeled and sorted")
+    @Test("the newest entries have commands, and the data is sorted")
     func commands() throws {
-        var model = cluster(writing: "badcefg")
+        var model = cluster(writing: "badce")
         model.perform("run 200ms")
         #expect(
-            try model.band(of: 2).contains(#/ b +a .*e=1.*f=1.*g=1/#), "\(screen(of: model).text)")
+            try model.band(of: 2).contains(#/ b .*c=1.*e=1/#), "\(screen(of: model).text)")
         model = cluster(writing: "ba")
         model.perform("run 200ms")
         model.size = Size(width: 120, height: 36)
-        #expect(try model.card(of: 2).contains("data: a=1 b=1"))
+        #expect(try model.note(of: 2) == "a=1 b=1")
     }
 
     @Test("the data line names the same keys after the leader has crashed")
@@ -157,8 +150,9 @@ struct TableMarkTests {
         let writes = "abcdefghijklmnopqrstuvwxyz".map { "propose n2 put \($0) 1\n" }.joined()
         var model = model("campaign n2\nrun 50ms\ncrash n1\n\(writes)run 300ms")
         model.handle(.resize(Size(width: 200, height: 50)))
+        press("3", on: &model)
         func dataLine() throws -> Substring {
-            try #require(model.band(of: 3).firstMatch(of: /data:( \w=1)+/)).0
+            try #require(model.note(of: 3).firstMatch(of: /(\w=1 ?)+/)).0
         }
         let before = try dataLine()
         #expect(before.contains("z=1"))
@@ -185,7 +179,7 @@ struct TableMarkTests {
         model.perform("run 3ms")
         model.size = Size(width: 60, height: 24)
         let text = screen(of: model).text
-        #expect(text.contains("◄ MsgAppend") && !text.contains("MsgHeartbeat"), "\(text)")
+        #expect(text.contains("MsgAppend") && !text.contains("MsgHeartbeat"), "\(text)")
     }
 
     @Test("a one-way cut shows its direction")

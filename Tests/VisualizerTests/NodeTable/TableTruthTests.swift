@@ -30,16 +30,20 @@ struct TableTruthTests {
     @Test(
         "a late answer names its own election",
         arguments: [
-            ("cluster nodes=5 seed=7 prevote=on; run until sent MsgVote", "PreVote t1: yes"),
+            ("cluster nodes=5 seed=7 prevote=on; run until sent MsgVote", ": yes"),
             (
                 "cluster nodes=3 latency=5ms election=100; link n3 -> n1 latency=60ms; "
                     + "link n2 -> n1 latency=60ms; campaign n1; run 20ms; campaign n1; run 3ms",
-                "t1: yes"
+                "term 1: yes"
             ),
         ])
     func lateAnswer(script: String, label: String) throws {
-        let band: String = try model(script, width: 120, height: 36).band(of: 3)
-        #expect(band.contains(label), "\(band)")
+        var model: Model = model(script, width: 200, height: 36)
+        let late = model.world.network.flightsInOrder.first { $0.message.kind.isResponse }
+        model.selection.focus = .messages
+        model.selection.message = try #require(late).number
+        let text: String = screen(of: model).text(in: try #require(model.layout?.table))
+        #expect(text.contains(label), "\(text)")
     }
 
     @Test("a ballot compares two logs as the voter saw them")
@@ -55,7 +59,7 @@ struct TableTruthTests {
 
     @Test("in Figure 8, an old ballot doesn't compare logs that have grown since")
     func staleComparison() throws {
-        let model = model(
+        var model = model(
             """
             cluster nodes=5 rules=paper seed=1 election=1000 latency=5ms disk=1ms
             campaign n2; run 50ms; propose n2 put x 1
@@ -71,8 +75,10 @@ struct TableTruthTests {
             cut n1 -> n2; cut n1 -> n3; propose n1 put x 4
             run 5ms; crash n1; restart n5
             heal; campaign n5; run 30ms
-            """)
-        #expect(try model.heading.contains("n1 wins"))
+            """, width: 200, height: 50)
+        let old = model.world.campaigns.all.last { $0.candidate == NodeID(1) && $0.outcome == .won }
+        model.selection.select(campaign: try #require(old).id)
+        #expect(try model.ballot(of: 3, for: 1).contains("yes"))
         #expect(try !model.band(of: 3).contains("< n1's"))
     }
 
@@ -83,22 +89,22 @@ struct TableTruthTests {
         model.setUp("drop m\(try #require(request).number)")
         #expect(try model.band(of: 3).contains("dropped"))
         model.setUp("run until sent MsgApp")
-        #expect(try !model.band(of: 3).contains("dropped"))
+        #expect(try !model.wire(of: 3).contains(/dropped|lost/))
     }
 
-    @Test("a leg that reachable nodes share is whole as far as they are")
-    func sharedLeg() throws {
+    @Test("a shared lane is whole as far as a live wire uses it")
+    func sharedLane() throws {
         var model = model("cluster nodes=5; campaign n1; run 60ms; partition n4 n5; run 30ms")
         model.glyphs = .ascii
-        let lines = try model.band(of: 2).split(separator: "\n")
-        #expect(lines.compactMap { $0.last { $0 != " " } } == ["|", "+", "|"])
+        model.setUp("crash n3")
+        #expect(try model.wire(of: 2).split(separator: "\n").map(\.first) == ["|", "+", ":"])
     }
 
     @Test("below a partition, every campaign that has a column has a title")
     func belowWall() throws {
         let model = model(
             "cluster nodes=5 seed=7; campaign n1; run 100ms; partition n4 n5; run 500ms")
-        #expect(try model.table.hubs.count { $0.campaign != nil } == 1)
+        #expect(try model.table.campaigns.count == 1)
     }
 
     @Test("the full legend leaves the status line on the screen", arguments: 19...25)
@@ -108,14 +114,16 @@ struct TableTruthTests {
         #expect(screen(of: model).text.contains("default rules"))
     }
 
-    @Test("a wider window never shows much fewer commands", arguments: [80, 100, 109, 200])
-    func commands(width: Int) throws {
+    @Test("a wider window never shows fewer commands", arguments: ["default", "tinykv"])
+    func commands(rules: String) throws {
         let writes: String = "abcdefgh".map { "propose n1 put \($0) 1; " }.joined()
-        let model = model(
-            "cluster nodes=5; campaign n1; run 60ms; \(writes)run 200ms", width: width,
-            height: width == 200 ? 50 : 30)
-        let band: String = try model.band(of: 2)
-        #expect(band.ranges(of: /[a-h]=1 *▌/).count >= (width == 80 ? 2 : 4), "\(band)")
+        var model = model(
+            "cluster nodes=3 rules=\(rules); campaign n1; run 60ms; \(writes)run 200ms")
+        let counts: [Int] = try (80...140).map { width in
+            model.size = Size(width: width, height: 24)
+            return try model.band(of: 2).ranges(of: /[a-h]=1 *▌/).count
+        }
+        #expect(counts == counts.sorted() && counts.last == 8, "\(counts)")
     }
 
     @Test("a narrow cell has its key and no cut word, also with a term of two digits")
@@ -142,7 +150,7 @@ struct TableTruthTests {
         let model = model(
             "cluster nodes=5; campaign n4; run 99ms; campaign n1; campaign n3; campaign n5",
             width: 120, height: 40)
-        let rivals: [NodeID] = try model.table.hubs.compactMap(\.campaign?.campaign.candidate)
+        let rivals: [NodeID] = try model.table.campaigns.map(\.candidate)
         #expect(rivals == [1, 3, 5].map { NodeID($0) })
         #expect(try model.card(of: 4).contains("LEADER"))
     }

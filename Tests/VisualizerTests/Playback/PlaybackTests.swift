@@ -173,8 +173,8 @@ struct PlaybackTests {
         for _ in 0..<16 {
             viewer.watch(for: Viewer.frame)
             for line in screen(of: viewer.model).text.split(separator: "\n")
-            where line.contains("◄ x=1") {
-                columns.insert(line.prefix { $0 != "◄" }.count)
+            where line.contains(/x=1 ?►/) {
+                columns.insert(line.prefix { $0 != "►" }.count)
             }
         }
         #expect(columns.count >= 6)

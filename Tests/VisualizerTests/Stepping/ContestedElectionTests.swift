@@ -106,7 +106,7 @@ struct ContestedElectionTests {
         #expect(user.headline.contains(expected.headline), story)
         #expect(user.markedRow.contains(expected.row), story)
         guard let campaign = subject.campaign, let layout = model.layout else { return }
-        let columns = NodeTableView(model, layout)?.hubs.compactMap(\.campaign?.campaign.id) ?? []
+        let columns = NodeTableView(model, layout)?.campaigns.map(\.id) ?? []
         #expect(columns.contains(campaign), story)
     }
 

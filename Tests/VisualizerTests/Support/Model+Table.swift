@@ -4,6 +4,7 @@ import TerminalUI
 import Testing
 
 @testable import NodeTable
+@testable import PictureParts
 @testable import Visualizer
 
 /// The one place where tests find a node's rows on the screen.
@@ -24,6 +25,30 @@ extension Model {
         try table.card(of: NodeID(node), on: screen(of: self, glyphs: glyphs))
     }
 
+    /// The lines of a node's wire slot.
+    func wire(of node: Int) throws -> String {
+        let table: NodeTableView = try table
+        return try table.text(
+            of: NodeID(node), in: table.slots.wires, on: screen(of: self, glyphs: glyphs))
+    }
+
+    /// The words of a node's note, with one blank between them.
+    func note(of node: Int) throws -> String {
+        let table: NodeTableView = try table
+        return try table.text(
+            of: NodeID(node), in: table.right.note, on: screen(of: self, glyphs: glyphs)
+        ).split(whereSeparator: \.isWhitespace).joined(separator: " ")
+    }
+
+    /// The words of a voter's cell in the last column of a candidate.
+    func ballot(of voter: Int, for candidate: Int) throws -> String {
+        let table: NodeTableView = try table
+        let column = table.right.votes.columns.last { $0.campaign.candidate == NodeID(candidate) }
+        return try table.words(
+            of: NodeID(voter), in: try #require(column).columns,
+            on: screen(of: self, glyphs: glyphs))
+    }
+
     /// The table's heading row.
     var heading: String {
         get throws { screen(of: self, glyphs: glyphs).text(in: try #require(layout?.table).row(0)) }
@@ -42,8 +67,13 @@ extension NodeTableView {
         )
     }
 
+    func words(of node: NodeID, in columns: Range<Int>, on buffer: ScreenBuffer) throws -> String {
+        try text(of: node, in: columns, on: buffer)
+            .split { $0.isWhitespace || "▀▄".contains($0) }.joined(separator: " ")
+    }
+
     func card(of node: NodeID, on buffer: ScreenBuffer) throws -> String {
-        try text(of: node, in: 0..<cards.end - 1, on: buffer)
+        try text(of: node, in: slots.card.columns, on: buffer)
             .split { $0.isWhitespace || "▀▄━-►".contains($0) }.joined(separator: " ")
     }
 }

@@ -4,8 +4,8 @@ import Testing
 
 @testable import Visualizer
 
-/// A seeded story in which a user writes, crashes, partitions and campaigns at random, and lets a
-/// little time pass between those actions.
+/// A seeded story in which a user writes, crashes, freezes, partitions, campaigns and changes the
+/// membership at random, and lets a little time pass between those actions.
 struct TableStory {
     private var random: Random
     private let nodes: Int
@@ -42,6 +42,8 @@ struct TableStory {
         let one = "n\(random.next(in: 1...nodes))"
         let other = "n\(random.next(in: 1...nodes))"
         let down: [String] = model.world.nodes.filter { !$0.isUp }.map { "restart \($0.id)" }
+        let frozen: [String] = model.world.nodes.filter(\.isFrozen).map { "thaw \($0.id)" }
+        let number: Int = random.next(in: 1...nodes)
         let burst: [String] = "abcdefghij".map { "propose leader put \($0) @1KiB" }
         let write: [String] = ["propose leader put x \(random.next(below: 10))"]
         let actions: [[String]] = [
@@ -49,6 +51,10 @@ struct TableStory {
             ["crash leader"], down, down, down, ["isolate leader"], ["partition \(one) \(other)"],
             ["cut \(one) -> \(other)"], ["heal"], ["heal"], ["heal"], ["campaign \(one)"],
             ["campaign \(one)", "campaign \(other)", "campaign n1"], ["read leader x"],
+            ["freeze \(one)"], ["freeze leader"], frozen, frozen, ["transfer leader \(one)"],
+            ["partition \(one) | \(other)"], ["timers align"], ["change leader r\(number)"],
+            ["change leader l\(number)"], ["change leader v\(number)"],
+            ["change leader r\(number) transition=explicit"],
         ]
         return actions[random.next(below: actions.count)]
     }

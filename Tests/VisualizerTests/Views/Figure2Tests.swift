@@ -80,7 +80,7 @@ struct Figure2Tests {
     func click() throws {
         var model = model(Self.elected + "\npropose n1 put x 1\nrun 5ms")
         press(" ", on: &model)
-        let points = (0..<24).flatMap { y in (40..<80).map { Point(x: $0, y: y) } }
+        let points = (0..<24).flatMap { y in (0..<80).map { Point(x: $0, y: y) } }
         let hit = points.first {
             if case .cluster(.message)? = RootView(model).target(at: $0) { true } else { false }
         }

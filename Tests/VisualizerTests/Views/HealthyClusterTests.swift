@@ -78,7 +78,7 @@ struct HealthyClusterTests {
         let file = try #require(model.world.node(leader)?.peer.disk.files.first)
         #expect(file.bytes.count > 2 * model.world.options.chunk)
         model.handle(.resize(Size(width: 200, height: 40)))
-        #expect(screen(of: model).text.contains("data: 10 keys"))
+        #expect(screen(of: model).text.contains(" 10 keys"))
     }
 
     @Test("c does not advance when only heartbeats follow")

@@ -182,6 +182,7 @@ struct LayoutTests {
         var model = Model(setup: ClusterSetup(nodeCount: nodes), size: Size(width: 80, height: 24))
         model.perform("run 300ms")
         let rows = screen(of: model).text.split(separator: "\n")
-        for number in 1...nodes { #expect(rows.count { $0.hasPrefix("  n\(number) ") } == 1) }
+        let cards = rows.compactMap { $0.firstMatch(of: /n(\d+) +(?:follower|candidate|LEADER)/) }
+        #expect(cards.map { Int($0.1) } == Array(1...nodes))
     }
 }

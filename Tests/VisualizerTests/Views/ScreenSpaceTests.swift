@@ -152,7 +152,7 @@ struct ScreenSpaceTests {
         var seen: Set<PaneName> = []
         for _ in 0..<5 {
             seen.insert(model.selection.focus)
-            #expect(rows(model).count { $0.contains(/^  n\d follower/) } == 5)
+            #expect(rows(model).count { $0.contains(/\ n\d follower/) } == 5)
             model.handle(.tab)
         }
         #expect(seen == [.nodes, .log, .history, .messages, .why])
@@ -192,7 +192,7 @@ struct ScreenSpaceTests {
         var model = Model(size: Size(width: 120, height: 40))
         press(" W", on: &model)
         let text = rows(model)
-        for number in 1...5 { #expect(text.contains { $0.hasPrefix("   n\(number) follower") }) }
+        for number in 1...5 { #expect(text.contains { $0.contains(" n\(number) follower") }) }
         #expect(text.contains { $0.contains("Why there is no leader") })
     }
 

@@ -17,6 +17,8 @@ package struct Campaign: Hashable, Sendable {
     package internal(set) var isComplete = true
     /// How many identical campaigns in a row this one stands for.
     package internal(set) var rounds = 1
+    /// Tells its candidate from the others in the record, and stays the same from term to term.
+    package internal(set) var seat = 0
     var ballots: [Ballot]
     var told = ToldVotes()
 

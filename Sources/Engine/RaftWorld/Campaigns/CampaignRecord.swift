@@ -38,6 +38,8 @@ package struct CampaignRecord: Sendable {
     // MARK: Campaigns
 
     mutating func begin(_ campaign: Campaign) {
+        var campaign: Campaign = campaign
+        campaign.seat = seat(for: campaign.candidate)
         end(at: campaign.candidate)
         while case let own = kept.indices.filter({ kept[$0].candidate == campaign.candidate }),
             let (earlier, later) = zip(own, own.dropFirst()).first(where: {
@@ -57,6 +59,15 @@ package struct CampaignRecord: Sendable {
         }
         kept.append(campaign)
         isListening = true
+    }
+
+    /// The seat that a candidate has had so far, or else the first free one.
+    private func seat(for candidate: NodeID) -> Int {
+        let others: [Campaign] = all
+        if let own = others.last(where: { $0.candidate == candidate }) { return own.seat }
+        var seat = 0
+        while others.contains(where: { $0.seat == seat }) { seat += 1 }
+        return seat
     }
 
     mutating func end(at node: NodeID, as outcome: Campaign.Outcome = .ended) {

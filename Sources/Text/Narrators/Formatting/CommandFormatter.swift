@@ -60,6 +60,12 @@ package struct CommandFormatter: Localizing {
         return entry.isNoOp ? say("rows.emptyEntry") : summary(entry)
     }
 
+    /// What stands for an entry's command in a cell of two or three columns: its key, or that it
+    /// compacts the log.
+    package func hint(_ entry: Entry) -> String? {
+        entry.isCompaction ? say("rows.compactHint") : key(of: entry)
+    }
+
     /// The key that an entry sets; nil unless it is a single put.
     package func key(of entry: Entry) -> String? {
         guard let operations = KeyValueCommand(payload: entry.payload)?.operations,
@@ -124,12 +130,12 @@ package struct CommandFormatter: Localizing {
     /// An entry's command in short form; for a membership change, only its steps.
     private func summary(_ entry: Entry) -> String {
         guard let change = entry.change else { return short(entry.payload) }
-        // The added and removed nodes.
-        let steps = change.steps.map { step in
-            if case .removal(let node) = step {
-                "-\(l10n.name(node))"
-            } else {
-                "+\(l10n.name(step.node))"
+        let steps: [String] = change.steps.map { step in
+            switch step {
+            case .voter(let node): "+\(l10n.name(node))"
+            // The same step adds a learner, or takes a voter's vote away.
+            case .learner(let node): say("rows.makesLearner", ["node": node])
+            case .removal(let node): "-\(l10n.name(node))"
             }
         }
         return steps.isEmpty ? "\(change)" : steps.joined(separator: " ")
@@ -177,4 +183,14 @@ extension Entry {
 
     /// The payload to display; for a membership change, its script command.
     package var displayPayload: [UInt8] { change.map { Array("change \($0)".utf8) } ?? payload }
+}
+
+extension Entry {
+    /// Whether its command compacts the log.
+    package var isCompaction: Bool {
+        guard case .compactLog = KeyValueCommand(payload: payload)?.operations.first else {
+            return false
+        }
+        return true
+    }
 }

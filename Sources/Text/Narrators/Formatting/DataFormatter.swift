@@ -29,6 +29,15 @@ package struct DataFormatter: Localizing {
         return counted + shortest.map { say("data.first", ["pair": $0.text]) } + [size]
     }
 
+    /// The same without `j=(1KiB)…`, which says less than the number of keys does.
+    package func briefForms(_ map: KeyValueMap) -> [String] {
+        let telling: [Selection] = selections(from: map).filter { !$0.hasFiller }
+        let texts: [String] = telling.map {
+            $0.isAll ? $0.text : say("data.first", ["pair": $0.text])
+        }
+        return texts + [say("grid.keys", count: map.count)]
+    }
+
     /// The same, for a reader who has to know which keys there are.
     package func formsNamingKeys(_ map: KeyValueMap) -> [String] {
         let usual: [String] = forms(map)

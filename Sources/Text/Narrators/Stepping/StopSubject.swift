@@ -22,7 +22,7 @@ package struct StopSubject: Sendable {
 
 extension Event {
     /// The node whose campaign it is about.
-    fileprivate var candidate: NodeID? {
+    package var candidate: NodeID? {
         switch kind {
         case .fact(.election(.voteGranted(_, _, _, let candidate, _))),
             .fact(.election(.voteRefused(_, _, _, let candidate, _, _, _))),

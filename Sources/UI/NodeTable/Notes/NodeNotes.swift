@@ -1,50 +1,84 @@
 import Narrators
+import PictureParts
 import RaftSim
 import Scenes
 import TerminalUI
 
-/// Chooses the words beside a node's log, the most important first.
+/// Chooses the words beside a node's log. The first line is the tally or the trouble. A leader's
+/// next one is its waiting client, and a follower's is its matchIndex and nextIndex.
 struct NodeNotes: Localizing {
     let scene: Scene
     let node: SceneNode
-    let cards: CardColumns
     let band: Band
-    /// Whether its timer is a bar in the race, which has the digits too.
-    let isRacing: Bool
+    /// The width of the note's slot.
+    let width: Int
+    /// The node's own campaign, if the vote table has no column for it.
+    let untabledCampaign: Campaign?
+    /// Whether its own cell of the vote table has its tally.
+    let isTabled: Bool
+    /// Whether the note's slot is below the titles of the vote table.
+    let isBelowTitles: Bool
+    /// Whether a frame says all about the snapshot that it is receiving.
+    let hasSnapshotFrame: Bool
 
     var l10n: Localizer { scene.l10n }
 
-    /// - Parameter leftByFrame: the words that a snapshot's frame has had no room for.
-    func notes(leftByFrame: [[String]]) -> [Note] {
-        var notes: [Note] = repair + snapshots(leftByFrame: leftByFrame)
+    /// In the order in which they are shown.
+    var notes: [Note] {
+        let tally: SceneTally? = leadersTally
+        var notes: [Note] = failure + counts(tally) + repair + snapshots
         if node.status.lastIndex == nil { notes.append(Note(forms("card.unknownLog"), .dim)) }
-        if let note = node.note, note.isUrgent {
-            notes.append(Note(note.forms, Ink(note.style), isVital: true))
-        }
-        if let request = node.request { notes.append(note(on: request)) }
-        if let note = node.note, !note.isUrgent {
-            // The cells show a conflict too, so the bare word would add nothing.
-            let isShown: Bool = note.style == .logConflict
-            var words = Note(
-                isShown ? Array(note.forms.prefix(1)) : note.forms,
-                node.isGray ? .gray : Ink(note.style))
-            words.mayHideLine = !isShown
-            notes.append(words)
-        }
+        notes += freeze + cuts + trouble(besides: tally) + request
         // A page's captions refer to these.
-        notes += (node.remarks + [node.snapshotContents]).map { Note($0, .text, isVital: true) }
-        notes += sentSnapshots + waitingTimer
+        notes += (node.remarks + [node.snapshotContents]).map { Note($0, .text, .vital) }
+        notes += progress + sentSnapshots + waitingTimer
         if let range = node.undeletedEntries {
             let forms: [String] = forms("grid.undeleted", ["range": range.text(scene.glyphs)])
             notes.append(Note(forms, Ink(.noticeWarning)))
         }
-        for var detail in selectedFields + heartbeat + lastSeen {
-            // On a wire, it would be read as a part of a message.
-            detail.mayHideLine = false
-            notes.append(detail)
-        }
+        notes += selectedFields + heartbeat + lastSeen
         return notes.filter { !$0.forms.isEmpty }
     }
+
+    private var failure: [Note] {
+        let ink = Ink(.noticeError, .bold)
+        switch node.failure {
+        case .violation: return [Note(forms("card.violated"), ink, .vital)]
+        case .problem: return [Note(forms("card.failed"), ink, .vital)]
+        case nil: return []
+        }
+    }
+
+    // MARK: Tallies
+
+    private var isLeader: Bool { scene.leaders.contains(node.id) }
+
+    private var leadersTally: SceneTally? { isLeader ? scene.tally(ofLeader: node.id) : nil }
+
+    private func counts(_ tally: SceneTally?) -> [Note] {
+        if let campaign = untabledCampaign {
+            return [
+                Note(
+                    scene.tally(of: campaign), color: Ink(campaign.style), width: width,
+                    namesSubject: true, scene)
+            ]
+        }
+        var notes: [Note] = []
+        if let tally {
+            var note = Note(
+                tally, color: Ink(.roleLeader), width: width, namesSubject: isBelowTitles, scene)
+            // A new leader's votes are the news, and its first entry isn't yet.
+            if isTabled { note.need = .usual }
+            notes = [note, Note(tally.caveat, Ink(.noticeWarning), .vital)]
+        }
+        let newest: Term = scene.nodes.compactMap(\.status.term).max() ?? 0
+        if isLeader, node.role.isStale, newest > node.status.term ?? 0, scene.quorum != nil {
+            notes.append(Note(forms("tally.unaware", ["term": newest]), Ink(.noticeWarning)))
+        }
+        return notes
+    }
+
+    // MARK: Trouble
 
     private var repair: [Note] {
         if let dropped = node.dropped {
@@ -53,72 +87,158 @@ struct NodeNotes: Localizing {
                 + forms("rows.deletedEntries", ["entries": dropped.indices.text(scene.glyphs)])
                 .suffix(1)
                 + forms("focus.dropped")
-            return [Note(forms, Ink(.noticeError, .bold), isVital: true)]
+            return [Note(forms, Ink(.noticeError, .bold), .vital)]
         }
         guard let check = node.check else { return [] }
         // Without a base, there is no mark at the entry.
         let forms: [String] = band.base == nil ? check.summary : check.locatedAnswer
-        return [Note(forms, Ink(check.style, .bold), isVital: true)]
+        return [Note(forms, Ink(check.style, .bold), .vital)]
     }
 
-    private func snapshots(leftByFrame: [[String]]) -> [Note] {
-        guard let progress = node.incomingSnapshot else {
+    private var freeze: [Note] {
+        guard node.isFrozen else { return [] }
+        var forms: [String] = node.note?.topic == .freeze ? node.note?.forms ?? [] : []
+        // A card of one line has only a sign for it.
+        if !band.isTall { forms += self.forms("nodes.frozen") }
+        return [Note(forms, .soft)]
+    }
+
+    /// A partition has its wall, so these are the cuts within the node's side.
+    private var cuts: [Note] {
+        guard node.status.isUp, let messages = scene.messages,
+            let side = scene.sides.first(where: { $0.contains(node.id) })
+        else { return [] }
+        return scene.leaders.filter { side.contains($0) && $0 != node.id }.compactMap { leader in
+            messages.cut(from: leader, to: node.id).map {
+                Note($0.labels(from: leader, l10n), Ink(.linkCut), .vital)
+            }
+        }
+    }
+
+    private func trouble(besides tally: SceneTally?) -> [Note] {
+        guard let note = node.note, note.topic != .freeze else { return [] }
+        if note.topic == .stalledWrite, tally != nil { return [] }
+        // A leader's lines go to what it waits for, and its cells show a conflict anyway.
+        if note.topic == .conflict, tally != nil { return [] }
+        let ink: Ink = node.isGray ? .gray : Ink(note.style)
+        return [Note(note.forms, ink, note.isUrgent ? .vital : .usual)]
+    }
+
+    // MARK: Snapshots
+
+    private var snapshots: [Note] {
+        guard let progress = node.snapshotInNews else {
             guard node.needsSnapshot else { return [] }
             // Attached code may still have the entries in memory, and send them.
             let forms: [String] = forms(
                 node.status.isSimulated ? "snapshot.label.needed" : "card.farBehind")
             return [Note(forms, node.isGray ? .gray : Ink(.noticeWarning))]
         }
-        let ink = Ink(progress.isInterrupted ? .linkCut : .messageSnapshot, .bold)
-        let (attempt, format) = (progress.attempt, SnapshotFormatter(progress, l10n))
+        let attempt: SnapshotAttempt = progress.attempt
+        let format = SnapshotFormatter(progress, l10n)
+        let words = SnapshotWords(progress, l10n)
         guard attempt.hasReplacedLog else {
-            let restart: [String] = progress.isInterrupted ? [] : format.restartLabels
-            return leftByFrame.map { Note($0, ink, isVital: true) } + [Note(restart, .soft)]
+            let restart = Note(progress.isInterrupted ? [] : format.restartLabels, .soft)
+            return (hasSnapshotFrame ? [] : [unframed(words, progress)]) + [restart]
         }
         let isUnloaded: Bool =
             !attempt.hasReplacedData && attempt.formerData != nil && !format.isLoading
         return [
-            Note(format.labels, ink, isVital: true),
+            Note(format.labels, words.ink.bold, .vital),
             Note(isUnloaded ? forms("data.notLoaded") : [], Ink(.noticeWarning)),
         ]
+    }
+
+    private func unframed(_ words: SnapshotWords, _ progress: SnapshotProgress) -> Note {
+        let titles: [Phrase] = words.titles.phrases(words.ink.bold)
+        let bars: [Phrase] = words.bars(scene.glyphs)
+        let both: [Phrase] = titles.flatMap { title in
+            bars.map { title + Phrase(" ", .text) + $0 }
+        }
+        // The reason for an interruption matters more than the count.
+        return Note(phrases: progress.isInterrupted ? titles : both + titles, .vital)
     }
 
     /// Several receivers share a snapshot.
     private var sentSnapshots: [Note] {
         guard let newest = node.sentSnapshots.last else { return [] }
         let stage: SnapshotAttempt.Stage = newest.attempt.stage
-        let nodes: String = l10n.list(
+        let nodes: String = l10n.names(
             NodeSet(node.sentSnapshots.filter { $0.attempt.stage == stage }.map(\.attempt.receiver))
         )
-        let names: [String] = [SnapshotFormatter(newest, l10n).name, say("snapshot.label.unnamed")]
-        if stage > .generating {
-            let addressed: [String] = names.map {
-                say("snapshot.label.addressed", ["name": $0, "nodes": nodes])
-            }
-            let contents: [String] = newest.attempt.data.map(scene.dataFormatter.forms) ?? []
-            return [Note(contents.map { "\(addressed[0]): \($0)" } + addressed, .soft)]
+        guard stage > .generating else {
+            return [Note(forms("card.generating", ["nodes": nodes]), .soft)]
         }
-        return [Note(forms("card.generating", ["nodes": nodes]), .soft)]
+        let names: [String] = [SnapshotFormatter(newest, l10n).name, say("snapshot.label.unnamed")]
+        let addressed: [String] = names.map {
+            say("snapshot.label.addressed", ["name": $0, "nodes": nodes])
+        }
+        let contents: [String] = newest.attempt.data.map(scene.dataFormatter.forms) ?? []
+        return [Note(contents.map { "\(addressed[0]): \($0)" } + addressed, .soft)]
     }
 
-    private func note(on request: UserRequest) -> Note {
-        let ink: Ink =
-            switch request.outcome {
-            case .waiting, .forwarded: .text
-            case .unknown, .refusal(.staleCommand): Ink(.noticeWarning, .bold)
-            default: Ink(request.isSuccess ? .messageReplyOK : .messageReplyNo, .bold)
-            }
+    // MARK: Clients and progress
+
+    private var request: [Note] {
+        guard let request = node.request else { return [] }
         let format = UserRequestFormatter(request, l10n)
+        switch request.outcome {
+        case .waiting, .forwarded: return [Note(format.labels, .text, .vital)]
+        case .refusal(.staleCommand) where l10n.wording != .tinykv:
+            // The name of that error means nothing outside TinyKV's code.
+            let forms: [String] = forms("ending.label.unknown", ["command": format.command])
+            return [Note(Array(forms.dropFirst()), Ink(.noticeWarning, .bold), .vital)]
+        case .unknown, .refusal(.staleCommand):
+            return [Note(format.labels, Ink(.noticeWarning, .bold), .vital)]
+        case .success, .refusal, .reported: break
+        }
+        let ink = Ink(request.isSuccess ? .messageReplyOK : .messageReplyNo, .bold)
         guard request.isSuccess, !request.hasValue else {
-            return Note(format.labels, ink, isVital: true)
+            return [Note(format.labels, ink, .vital)]
         }
         // Beside an entry that is not committed, a bare OK would seem to confirm that.
         let hasOpenEntry: Bool = node.log.last > node.status.commit ?? 0
         let named: [String] = [format.labels[0], format.reply].map {
             say("card.replyTo", ["command": format.command, "reply": $0])
         }
-        return Note(hasOpenEntry ? named : named.prefix(1) + format.labels, ink, isVital: true)
+        return [Note(hasOpenEntry ? named : named.prefix(1) + format.labels, ink, .vital)]
     }
+
+    /// The leader's matchIndex and nextIndex for the node, while they say more than its log does.
+    private var progress: [Note] {
+        guard let progress = node.repairProgress ?? node.progress else { return [] }
+        let isSelected: Bool = scene.cursor.row == node.id
+        let isReachable: Bool = scene.sides.contains {
+            $0.contains(node.id) && $0.contains(progress.leader)
+        }
+        guard isSelected || scene.hasProgress && isReachable && isNews(progress) else { return [] }
+        var forms: [String] = forms(
+            l10n.wording == .tinykv ? "wire.labProgress" : "wire.progress",
+            ["match": progress.indexes.match, "next": progress.indexes.next])
+        if let owner = progress.owner { forms = forms.map { "\(l10n.name(owner)): \($0)" } }
+        let isOfInterest: Bool = isSelected || node.isUnderRepair && node.status.isUp
+        var note = Note(
+            forms, isOfInterest ? Ink(.roleLeader) : .dim, isOfInterest ? .vital : .usual)
+        note.isBelow = band.isTall
+        // In a row of one line, no arrow shows nextIndex, so it joins the probe if it has to.
+        let next: String = say(
+            l10n.wording == .tinykv ? "wire.labOnlyNext" : "wire.onlyNext",
+            ["next": progress.indexes.next])
+        if progress.owner == nil { note.fragment = Phrase(next, Ink(.roleLeader)) }
+        return [note]
+    }
+
+    /// The numbers of an ordinary write would only flicker in motion, and crowd tight rows.
+    private func isNews(_ progress: SceneNode.Progress) -> Bool {
+        // In a leader's or candidate's own row, the numbers would seem to be its own.
+        guard !node.leadsOrCampaigns else { return false }
+        guard !node.isUnderRepair else { return true }
+        guard progress.isBehind, !scene.isMoving else { return false }
+        let lacksCommitted: Bool = node.log.last < scene.committed && node.arrivingAppends.isEmpty
+        return band.top != nil || lacksCommitted
+    }
+
+    // MARK: Details
 
     /// A simulated node that has crashed shows its disk. What attached code has saved is unknown.
     private var lastSeen: [Note] {
@@ -131,14 +251,14 @@ struct NodeNotes: Localizing {
     private var selectedFields: [Note] {
         guard scene.cursor.node == node.id, !scene.isFocused else { return [] }
         var notes: [Note] = []
-        if cards.data == nil, let data = node.data {
+        if let data = node.data {
             notes.append(Note(scene.dataFormatter.labeledForms(data.map), .soft))
         }
-        if cards.vote == nil, let vote = node.voteText(l10n) { notes.append(Note([vote], .soft)) }
-        if let timer = node.timer, timer.isElection, !timer.isWaiting, !scene.isMoving, !isRacing {
-            let left: String = timer.text(l10n)
+        guard !band.isTall else { return notes }
+        if let vote = node.voteText(l10n) { notes.append(Note([vote], .soft)) }
+        if let timer = node.timer, timer.isElection, !timer.isWaiting, !scene.isMoving {
             let words = forms(
-                timer.isManual ? "manual.timerLeft" : "page.timeoutIn", ["left": left])
+                timer.isManual ? "manual.timerLeft" : "page.timeoutIn", ["left": timer.text(l10n)])
             notes.append(Note(words, .soft))
         }
         return notes
@@ -155,30 +275,7 @@ struct NodeNotes: Localizing {
         guard let timer = node.timer, !timer.isElection, !scene.isMoving, !node.isGray,
             scene.isFocused || scene.cursor.node == node.id
         else { return [] }
-        return [Note(forms("grid.heartbeatIn", ["left": timer.text(l10n)]), .dim)]
-    }
-
-    /// The leader's matchIndex and nextIndex for the node, while they say more than its log does.
-    var progress: Note? {
-        guard let progress = node.progress else { return nil }
-        let isSelected: Bool = scene.cursor.row == node.id
-        let isReachable: Bool = scene.sides.contains {
-            $0.contains(node.id) && $0.contains(progress.leader)
-        }
-        guard isSelected || scene.hasProgress && isReachable && isBehind else { return nil }
-        let (match, next) = (progress.indexes.match, progress.indexes.next)
-        var forms: [String] = forms(
-            l10n.wording == .tinykv ? "wire.labProgress" : "wire.progress",
-            ["match": match, "next": next])
-        if let owner = progress.owner { forms = forms.map { "\(l10n.name(owner)): \($0)" } }
-        let isOfInterest: Bool = isSelected || node.isUnderRepair && node.status.isUp
-        return Note(forms, isOfInterest ? Ink(.roleLeader) : .dim, isVital: isOfInterest)
-    }
-
-    /// In tight rows, the numbers of an ordinary write would crowd out its messages.
-    private var isBehind: Bool {
-        guard let missing = node.log.standing?.missing else { return node.isUnderRepair }
-        return band.top != nil || node.isUnderRepair
-            || missing.entries.lowerBound <= scene.committed && node.arrivingAppends.isEmpty
+        let forms: [String] = forms("grid.heartbeatIn", ["left": timer.text(l10n)])
+        return [Note(forms, .dim)]
     }
 }

@@ -90,6 +90,13 @@ package struct ClusterOverview {
         return (status(of: id), progress)
     }
 
+    /// The same at the current leader, which is the one that repairs logs.
+    func repairProgress(of node: NodeID) -> (leader: NodeState, progress: FollowerIndexes)? {
+        guard let id = currentLeader, id != node, let progress = world.indexes(of: node, at: id)
+        else { return nil }
+        return (status(of: id), progress)
+    }
+
     /// Whether a node is up, and its matchIndex and nextIndex say more than the end of its log.
     package func isCatchingUp(_ node: NodeID) -> Bool {
         guard status(of: node).isUp, let (leader, known) = progress(of: node) else { return false }

@@ -18,9 +18,12 @@ package struct FlightProgress: Hashable {
         (self.elapsed, self.total) = (elapsed, total)
     }
 
-    static let halfWay = FlightProgress(elapsed: 1, total: 2)
+    package static let halfWay = FlightProgress(elapsed: 1, total: 2)
 
     package var left: Duration { Duration(microseconds: total - elapsed) }
+
+    /// How far it has come, from 0 to 1,000.
+    package var perMille: Int { head(in: 1001) }
 
     /// Which of `width` cells holds the arrowhead.
     package func head(in width: Int) -> Int {

@@ -40,8 +40,8 @@ package struct LostMessage: Hashable {
 }
 
 extension LostMessage {
-    /// Whether it was lost in transit. A loss at a cut link or a crashed node is not worth showing.
-    var wasLostInTransit: Bool {
+    /// Whether it was lost in transit, and not at a cut link or a crashed node.
+    package var wasLostInTransit: Bool {
         switch reason {
         case .dropped, .damaged, .chance: true
         case .linkCut, .receiverDown: false

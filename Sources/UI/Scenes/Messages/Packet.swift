@@ -2,76 +2,123 @@ import Narrators
 import RaftSim
 import TerminalUI
 
-/// One message on a wire, or several of one kind that travel together. Every list of forms starts
+/// One message on a link, or several of one kind that travel together. Every list of forms starts
 /// with the longest.
 package struct Packet {
     package enum State { case flying, held, lost }
-    /// When space is short, a lower rank gives way first. Only `other` stands out.
-    package enum Rank: Comparable { case heartbeat, routine, other }
+
+    /// What it says. Of the messages in one direction of a link, a picture shows the highest.
+    package enum Meaning: Comparable {
+        case heartbeat
+        /// It tells its receiver nothing that matters, as a repeated acknowledgment does.
+        case routine
+        case acknowledgment, entries, chunks, vote, refusal
+        /// It tells its receiver of a term that the receiver hasn't reached.
+        case newerTerm
+    }
 
     /// The number of the message that arrives first.
     package let number: Int
+    package let receiver: NodeID
+    package let kind: CargoKind
     /// Whether it travels from the leader or candidate to the other node.
     package let isOutbound: Bool
+    package let meaning: Meaning
     package let progress: FlightProgress
     package let state: State
     /// The name of its RPC.
-    package var names: [String]
-    /// Whether its name belongs in its label, because its contents mean little without it.
-    package private(set) var needsName = false
+    package private(set) var names: [String]
+    /// The same without anything that only this message says.
+    package private(set) var callNames: [String] = []
     /// What follows the name of a bundle, such as ` ×6`.
     private var count = ""
     /// What it carries or answers, such as a command or `ok`; empty if its name says it all.
-    package var contents: [String] = []
-    /// The fields that decide its fate, such as prevLogIndex during a repair.
-    package var details: [String] = []
-    package var style: StyleRole
-    package private(set) var rank: Rank
+    package internal(set) var contents: [String] = []
+    /// The indexes of the entries in the message that arrives first, with the term of the last one.
+    package private(set) var entries: (indexes: ClosedRange<LogIndex>, term: Term)?
+    /// The consistency check that it makes during a repair; empty at other times.
+    package internal(set) var question: [String] = []
+    package internal(set) var style: StyleRole
+    /// Whether a picture gives it a label. If not, it is a bare arrowhead.
+    package internal(set) var hasWords = true
+    package internal(set) var isSelected = false
+    /// What a label says if the name is too long, and there are no contents.
+    private var nicknames: [String] = []
 
     /// Its names, with the number of its messages if there are several.
     package var countedNames: [String] { count.isEmpty ? names : names.map { $0 + count } }
 
+    /// The forms of its label, in a picture that names the call elsewhere.
+    package var labels: [String] {
+        var forms: [String] = nicknames.isEmpty ? names : nicknames
+        if state != .held, !contents.isEmpty { forms = contents }
+        // An answer stands for the newest of its bundle, and chunks are counted by their range.
+        let isCounted: Bool = !count.isEmpty && (entries != nil || contents.isEmpty)
+        return isCounted ? forms.map { $0 + count } + forms : forms
+    }
+
+    /// Whether one label can stand for both.
+    package func saysTheSame(as other: Packet) -> Bool {
+        kind == other.kind && state == other.state && contents == other.contents
+    }
+
+    /// Whether it may recede among the other messages.
+    package var isRoutine: Bool { meaning <= .routine && state != .held }
+
     /// A longer command would leave a message no way to travel.
     private static let longestCommand = 12
 
-    /// - Parameters:
-    ///   - flights: messages of one kind on one link, the first to arrive first.
-    ///   - isNews: false for an acknowledgment of entries that the leader has counted already.
+    /// - Parameter flights: messages of one kind on one link, the first to arrive first.
     init(
-        _ flights: [Flight], _ progress: FlightProgress, isNews: Bool, _ l10n: Localizer,
+        _ flights: [Flight], _ progress: FlightProgress, meaning: Meaning, _ l10n: Localizer,
         _ glyphs: Glyphs
     ) {
-        let (flight, message) = (flights[0], flights[0].message)
+        let flight: Flight = flights[0]
+        let message: Message = flight.message
         number = flight.number
+        receiver = message.to
+        kind = flight.kind
         isOutbound = flight.isOutbound
+        self.meaning = meaning
         self.progress = progress
         state = flight.isHeld ? .held : .flying
-        let isEmpty = message.kind == .append && flight.completeMessage?.entries.isEmpty == true
-        let isRoutine: Bool = isEmpty || !isNews || flight.isChunkReply
-        rank = flight.isHeartbeat ? .heartbeat : isRoutine ? .routine : .other
-        style = message.reject ? .messageReplyNo : isOutbound ? .roleLeader : .textDim
+        let usualStyle: StyleRole = isOutbound ? .roleLeader : .textDim
+        style = message.reject ? .messageReplyNo : usualStyle
         names = flight.fields?.name.map { [$0] } ?? Self.wireNames(of: flight.kind, l10n)
+        if flights.count > 1 { count = " \(glyphs.times)\(flights.count)" }
         if message.kind == .snapshot || flights.allSatisfy({ $0.completeMessage != nil }) {
             describe(flights, l10n, glyphs)
         } else if let isYes = flight.fields?.isSuccess, message.kind.isResponse {
             contents = [l10n.say(isYes ? "rows.yes" : "rows.no")]
             style = isYes ? .messageReplyOK : .messageReplyNo
         }
-        if flights.count > 1 { count = " \(glyphs.times)\(flights.count)" }
+        if callNames.isEmpty { callNames = names }
+        if nicknames.isEmpty { nicknames = Self.nicknames(of: flight, l10n) }
+        if meaning == .newerTerm {
+            contents = l10n.forms("ballot.term", ["term": message.term])
+            style = .term(message.term)
+        }
         if state == .held {
+            let held: [String] = (contents + nicknames).map {
+                l10n.say("wire.held", ["message": $0])
+            }
+            nicknames = held + l10n.forms("wire.isHeld")
             names = names.map { l10n.say("wire.held", ["message": $0]) } + names.suffix(1)
             style = .messageDelayed
-            rank = .other
         }
     }
 
     init(_ lost: LostMessage, _ l10n: Localizer) {
-        (number, isOutbound) = (lost.number, lost.isOutbound)
-        (progress, state, style, rank) = (.halfWay, .lost, .messageLost, .routine)
-        names =
-            Self.wireNames(of: lost.cargoKind, l10n).map {
-                "\($0) \(l10n.say("network.lost"))"
-            } + [l10n.say("network.lost")]
+        number = lost.number
+        receiver = lost.to
+        kind = lost.cargoKind
+        isOutbound = lost.isOutbound
+        meaning = .routine
+        progress = .halfWay
+        state = .lost
+        style = .messageLost
+        let word: String = l10n.say("network.lost")
+        names = Self.wireNames(of: lost.cargoKind, l10n).map { "\($0) \(word)" } + [word]
     }
 
     private mutating func describe(_ flights: [Flight], _ l10n: Localizer, _ glyphs: Glyphs) {
@@ -87,8 +134,10 @@ package struct Packet {
             if l10n.wording == .paper { names = l10n.forms("wire.heartbeat") }
         case .append where message.commit > 0:
             let commit: String = l10n.say("wire.commit", ["index": message.commit])
+            callNames = names
             names = names.flatMap { ["\($0) \(commit)", $0] }
-        case .appendResponse where rank == .heartbeat:
+            nicknames = l10n.forms("wire.commitIndex", ["index": message.commit])
+        case .appendResponse where flights[0].isHeartbeat:
             if l10n.wording == .paper {
                 names = Self.wireNames(of: .message(.heartbeatResponse), l10n)
             }
@@ -102,19 +151,28 @@ package struct Packet {
 
     private mutating func describeEntries(_ flights: [Flight], _ l10n: Localizer, _ glyphs: Glyphs)
     {
-        let entries: [Entry] = flights.flatMap { $0.message.entries }
-        let indexes = Set(entries.map(\.index))
-        guard let first = indexes.min(), let last = indexes.max() else { return }
-        style = .term(entries[entries.count - 1].term)
-        if indexes.count == 1 {
+        let runs: [ClosedRange<LogIndex>] = flights.compactMap(\.carriedIndexes)
+        guard let newest = flights.last?.message.entries.last,
+            let first = runs.map(\.lowerBound).min(), let last = runs.map(\.upperBound).max()
+        else { return }
+        style = .term(newest.term)
+        if let front = flights[0].carriedIndexes, let entry = flights[0].message.entries.last {
+            entries = (front, entry.term)
+        }
+        // Messages that were sent again overlap.
+        var (number, covered) = (0, first - 1)
+        for run in runs.sorted(by: { $0.lowerBound < $1.lowerBound }) {
+            number += max(0, run.upperBound - max(covered, run.lowerBound - 1))
+            covered = max(covered, run.upperBound)
+        }
+        if number == 1 {
             let command: String = TextMetrics.truncated(
-                CommandFormatter(l10n).cell(entries[0]), columns: Self.longestCommand,
-                glyphs: glyphs)
+                CommandFormatter(l10n).cell(newest), columns: Self.longestCommand, glyphs: glyphs)
             contents = [command, "#\(first)"]
-        } else if indexes.count == last - first + 1 {
+        } else if number == last - first + 1 {
             contents = l10n.forms("wire.entries", ["range": (first...last).text(glyphs)])
         } else {
-            contents = l10n.forms("wire.someEntries", ["number": indexes.count])
+            contents = l10n.forms("wire.someEntries", ["number": number])
         }
     }
 
@@ -125,7 +183,6 @@ package struct Packet {
             if case .chunk(let chunk) = $0.cargo { chunk.number + 1 } else { nil }
         }
         guard let first = numbers.min(), let last = numbers.max() else { return }
-        needsName = true
         // TinyKV's MsgSnapshot holds only the metadata, and the data follows it in a stream.
         if l10n.wording == .tinykv { names = ["SnapshotChunk"] }
         let isRun: Bool = Set(numbers).count == last - first + 1
@@ -134,6 +191,25 @@ package struct Packet {
             ? l10n.forms(
                 "wire.chunks", count: last - first + 1, ["range": (first...last).text(glyphs)])
             : l10n.forms("wire.someChunks", ["number": numbers.count])
+    }
+
+    /// What a message does, in a word that fits on a short wire.
+    private static func nicknames(of flight: Flight, _ l10n: Localizer) -> [String] {
+        if flight.isChunkReply { return l10n.forms("wire.reply") }
+        switch flight.message.kind {
+        case .vote: return l10n.forms("wire.asksVote")
+        case .preVote: return l10n.forms("wire.asksPreVote")
+        case .snapshot: return l10n.forms("snapshot.label.unnamed")
+        case .heartbeat: return l10n.forms("wire.beat")
+        case .append: return l10n.forms(flight.isHeartbeat ? "wire.beat" : "wire.append")
+        case .timeoutNow: return l10n.forms("wire.timeoutNow")
+        case .proposal: return l10n.forms("wire.proposal")
+        case .transferLeader: return l10n.forms("wire.transfer")
+        case .readIndex: return l10n.forms("wire.read")
+        case .appendResponse, .voteResponse, .preVoteResponse, .heartbeatResponse,
+            .readIndexResponse:
+            return l10n.forms("wire.reply")
+        }
     }
 
     /// The name of a message on a wire, the longest form first.
@@ -153,5 +229,13 @@ package struct Packet {
         case .chunkReply: replies(to: .snapshot)
         default: [MessageFormatter(l10n).shortName(kind)]
         }
+    }
+}
+
+extension Flight {
+    /// Attached code can send entries in any order.
+    fileprivate var carriedIndexes: ClosedRange<LogIndex>? {
+        guard let first = message.entries.first, let last = message.entries.last else { return nil }
+        return min(first.index, last.index)...max(first.index, last.index)
     }
 }

@@ -17,7 +17,7 @@ package struct SceneMessage {
 /// those that a renderer has room for get their names.
 package struct SceneMessages {
     package let inFlight: [SceneMessage]
-    /// Those that were lost in transit a moment ago, newest first. A ballot shows its own.
+    /// Those that were lost on their links a moment ago, newest first. A ballot shows its own.
     package let lost: [LostMessage]
     private let cluster: ClusterOverview
     private let l10n: Localizer
@@ -33,48 +33,79 @@ package struct SceneMessages {
         self.glyphs = glyphs
         let now = cluster.world.now
         inFlight = cluster.flights.filter(isShown).map { SceneMessage($0, at: now) }
-        self.lost = lost.filter { $0.wasLostInTransit && !$0.kind.isAboutVotes }
+        self.lost = lost.filter { $0.reason != .receiverDown && !$0.kind.isAboutVotes }
     }
 
     /// Names one message, or several that are alike and are drawn as one.
     package func packet(of messages: [SceneMessage]) -> Packet {
         let flights: [Flight] = messages.map { $0.flight }
-        return Packet(
-            flights, messages[0].progress, isNews: flights.contains(where: isNews), l10n, glyphs)
+        let highest: Packet.Meaning = flights.map(meaning(of:)).max() ?? .routine
+        return Packet(flights, messages[0].progress, meaning: highest, l10n, glyphs)
     }
 
+    package func packet(of lost: LostMessage) -> Packet { Packet(lost, l10n) }
+
+    func meaning(of flight: Flight) -> Packet.Meaning {
+        let message: Message = flight.message
+        if flight.isChunkReply { return .routine }
+        if message.kind.isAboutVotes { return meaning(ofVote: flight) }
+        if message.kind == .snapshot { return .chunks }
+        if bringsNewerTerm(flight) { return .newerTerm }
+        if flight.isHeartbeat { return .heartbeat }
+        if message.reject { return .refusal }
+        switch message.kind {
+        case .append: return flight.completeMessage?.entries.isEmpty == true ? .routine : .entries
+        case .appendResponse: return isNews(flight) ? .acknowledgment : .routine
+        // These start something: a write, a read, or a transfer of leadership.
+        default: return .entries
+        }
+    }
+
+    /// The messages of a campaign that has failed or is forgotten decide nothing.
+    private func meaning(ofVote flight: Flight) -> Packet.Meaning {
+        let campaign: Campaign? = cluster.world.campaigns.campaign(of: flight)
+        guard let campaign, campaign.outcome != .ended else { return .routine }
+        return flight.message.reject ? .refusal : .vote
+    }
+
+    /// Entries say more than their term does, and a node that is down learns nothing.
+    private func bringsNewerTerm(_ flight: Flight) -> Bool {
+        guard let message = flight.completeMessage, message.entries.isEmpty,
+            cluster.world.node(message.to)?.isRunning == true,
+            let own = cluster.status(of: message.to).term
+        else { return false }
+        return message.term > own
+    }
+
+    /// False for an acknowledgment of entries that the leader has counted already.
     private func isNews(_ flight: Flight) -> Bool {
-        guard flight.message.kind == .appendResponse, let reply = flight.completeMessage,
-            !reply.reject, cluster.leaders.contains(reply.to),
+        guard let reply = flight.completeMessage, cluster.leaders.contains(reply.to),
             let known = cluster.world.indexes(of: reply.from, at: reply.to)
         else { return true }
         return reply.index > known.match
     }
 
-    package func packet(of lost: LostMessage) -> Packet { Packet(lost, l10n) }
+    /// The direction in which the link between a leader or candidate and a node is cut.
+    package enum Cut {
+        case toNode, fromNode, bothWays
 
-    /// A link between a leader and a node that is cut in one direction or both.
-    package struct Cut {
-        /// The longest form first.
-        package let labels: [String]
-        package var isMutual = false
+        /// What the node's note says, the longest form first.
+        package func labels(from other: NodeID, _ l10n: Localizer) -> [String] {
+            switch self {
+            case .toNode: l10n.forms("rows.nothingFrom", ["node": other])
+            case .fromNode: l10n.forms("rows.nothingTo", ["node": other])
+            case .bothWays: l10n.forms("rows.noLink", ["node": other])
+            }
+        }
     }
 
-    package func cut(from hub: NodeID, to node: NodeID) -> Cut? {
-        func walled(_ text: String) -> String { "\(glyphs.wall) \(text) \(glyphs.wall)" }
-        func oneWay(_ text: String, _ from: NodeID, _ to: NodeID) -> [String] {
-            let link = "\(l10n.name(from))\(glyphs.arrow)\(l10n.name(to))"
-            let arrow = from == hub ? glyphs.arrowLeft : glyphs.arrowRight
-            return [walled(text), "\(link) \(l10n.say("wire.cut"))", "\(arrow)\(glyphs.wall)"]
-        }
-        switch (cluster.world.network[hub, node].isCut, cluster.world.network[node, hub].isCut) {
-        case (true, true):
-            let texts = [l10n.say("rows.noLink", ["node": hub]), l10n.say("wire.cut")]
-            return Cut(labels: texts.map(walled) + ["\(glyphs.wall)"], isMutual: true)
-        case (true, false):
-            return Cut(labels: oneWay(l10n.say("rows.nothingFrom", ["node": hub]), hub, node))
-        case (false, true):
-            return Cut(labels: oneWay(l10n.say("rows.nothingTo", ["node": hub]), node, hub))
+    package func cut(from speaker: NodeID, to node: NodeID) -> Cut? {
+        let isCutToNode: Bool = cluster.world.network[speaker, node].isCut
+        let isCutFromNode: Bool = cluster.world.network[node, speaker].isCut
+        switch (isCutToNode, isCutFromNode) {
+        case (true, true): return .bothWays
+        case (true, false): return .toNode
+        case (false, true): return .fromNode
         case (false, false): return nil
         }
     }

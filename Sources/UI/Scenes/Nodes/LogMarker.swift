@@ -43,9 +43,12 @@ struct LogMarkers {
 
     /// The leader's matchIndex and nextIndex for a node.
     private func progress(of log: NodeLog) -> [LogMarker] {
-        guard showsProgress(of: log.status),
-            let (leader, known) = cluster.progress(of: log.status.id), !known.awaitsSnapshot
-        else { return [] }
+        let id: NodeID = log.status.id
+        guard showsProgress(of: log.status) else { return [] }
+        // A page's note has the numbers of the leader that the node follows.
+        let isRepaired: Bool = underRepair.contains(id) && viewpoint.page == nil
+        let progress = isRepaired ? cluster.repairProgress(of: id) : cluster.progress(of: id)
+        guard let (leader, known) = progress, !known.awaitsSnapshot else { return [] }
         let term = leader.term ?? 0
         let match = LogMarker(symbol: .matchIndex, index: known.match, term: term, isAtEnd: true)
         let next = LogMarker(symbol: .nextIndex, index: known.next, term: term)

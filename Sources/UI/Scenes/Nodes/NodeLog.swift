@@ -78,9 +78,9 @@ package struct NodeLog {
         return CommandFormatter(l10n).cell(entry)
     }
 
-    /// The key that an entry writes; nil if it is another kind of entry.
+    /// What stands for an entry's command in a narrow cell; nil if nothing does.
     /// - Precondition: `knownRange` contains the index.
-    package func key(at index: LogIndex, _ l10n: Localizer) -> String? {
-        status.log.flatMap { CommandFormatter(l10n).key(of: $0[index]) }
+    package func hint(at index: LogIndex, _ l10n: Localizer) -> String? {
+        status.log.flatMap { CommandFormatter(l10n).hint($0[index]) }
     }
 }

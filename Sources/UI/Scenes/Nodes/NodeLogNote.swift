@@ -5,10 +5,14 @@ import TerminalUI
 /// A few words after a node's entries on what is special about its log or disk. Only the most
 /// important thing is shown.
 package struct NodeLogNote {
+    /// What it is about, for a picture that shows some of these in other ways.
+    package enum Topic { case conflict, stalledWrite, freeze, other }
+
+    package private(set) var topic = Topic.other
     /// The forms of the note, longest first.
     package let forms: [String]
     package var style: StyleRole = .textDim
-    /// Whether it must be shown even if it covers a wire.
+    /// Whether it comes before the words about a request.
     package var isUrgent = false
 
     /// What the picture shows anyway, so that it needs no words.
@@ -55,19 +59,39 @@ package struct NodeLogNote {
             (style, isUrgent) = (.noticeWarning, true)
         } else if let write = node.stalledWrite(in: cluster, l10n) {
             (forms, style) = (write, .noticeWarning)
-        } else if !pictured.conflict, case .leader(let leader) = log.standing?.conflict?.reference {
-            (forms, style) = (l10n.forms("rows.contradicts", ["leader": leader]), .logConflict)
-        } else if !pictured.conflict, log.conflict != nil {
-            (forms, style) = (l10n.forms("rows.contradictsCommitted"), .logConflict)
+            topic = .stalledWrite
+        } else if !pictured.conflict, let conflict = log.standing?.conflict {
+            forms = Self.forms(of: conflict, in: log, cluster, l10n)
+            style = .logConflict
+            topic = .conflict
         } else if !node.isUp {
             return nil
         } else if node.isFrozen {
             let count = cluster.world.messageCount(waitingFor: node.id)
             forms =
                 count == 0 ? l10n.forms("rows.idle") : l10n.forms("rows.waiting", count: count)
+            topic = .freeze
         } else {
             forms = NodeLogNote.work(of: node, in: cluster, !pictured.vote, l10n)
             if forms.isEmpty { return nil }
+        }
+    }
+
+    /// A leader's rival entry may still give way itself, but a committed one never does.
+    private static func forms(
+        of conflict: LogStanding.Difference, in log: NodeLog, _ cluster: ClusterOverview,
+        _ l10n: Localizer
+    ) -> [String] {
+        let world: Simulation = cluster.world
+        let index: LogIndex = conflict.entries.lowerBound
+        let first = Position(index: index, term: log.term(at: index))
+        let isReplicatedTo: Bool = cluster.members.members.contains(log.status.id)
+        if world.isSafetyGuaranteed, isReplicatedTo, world.fate(of: first).isSuperseded {
+            return l10n.forms("rows.doomed")
+        }
+        switch conflict.reference {
+        case .leader(let leader): return l10n.forms("rows.contradicts", ["leader": leader])
+        case .committed: return l10n.forms("rows.contradictsCommitted")
         }
     }
 

@@ -64,8 +64,8 @@ struct PageNotes: Localizing {
             let file = peer(node)?.disk.files.last(where: { $0.position == node.log?.base }),
             !file.data.isEmpty
         else { return [] }
-        return DataFormatter(l10n, naming: []).forms(file.data).map {
-            say("focus.snapshot", ["pairs": $0])
+        return DataFormatter(l10n, naming: []).forms(file.data).flatMap {
+            forms("focus.snapshot", ["pairs": $0])
         }
     }
 

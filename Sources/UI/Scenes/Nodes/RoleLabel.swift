@@ -13,6 +13,9 @@ package struct RoleLabel {
     /// Whether it believes that it leads, although a later term has had a leader.
     package private(set) var isStale = false
 
+    /// For a frozen node, the forms of the role alone; empty for any other node.
+    package private(set) var frozenRole: [String] = []
+
     package var text: String { forms[0] }
 
     package init(_ node: Node, in cluster: ClusterOverview, _ l10n: Localizer) {
@@ -31,6 +34,12 @@ package struct RoleLabel {
                 ? l10n.say("rows.oldLeader").lowercased() : l10n.name(role)
             let both = l10n.say("grid.frozen", ["role": name])
             self.init([both, l10n.say("nodes.frozen")], .rolePaused)
+            frozenRole = [name]
+            if role == .leader {
+                let isDeposed: Bool = cluster.world.isDeposed(node.id)
+                frozenRole = isDeposed ? l10n.forms("rows.oldLeader") : l10n.forms("rows.leader")
+            }
+            if role == .preCandidate { frozenRole = l10n.forms("rows.asksFirst") }
             return
         }
         switch role {
@@ -99,10 +108,9 @@ extension Scene {
         // A pre-candidate has not entered the new term yet.
         case .rolePreCandidate: return (.rolePreCandidate, .deep)
         case .roleCandidate:
-            let own: SceneCampaign? = ballots?.campaigns.last {
-                $0.campaign.candidate == node.id && $0.campaign.outcome == .running
-            }
-            return (own.flatMap { ballots?.style(of: $0.campaign) } ?? .roleCandidate, .bright)
+            let own: Campaign? = cluster.world.campaigns.latest(of: node.id)
+            guard let own, own.outcome == .running else { return (.roleCandidate, .bright) }
+            return (own.style, .bright)
         default: return nil
         }
     }

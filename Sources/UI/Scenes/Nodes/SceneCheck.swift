@@ -20,9 +20,11 @@ package struct SceneCheck {
         let probed = check.previous
         self.probed = probed
         isRejected = check.isRejected
-        question = l10n.forms(
-            l10n.wording == .tinykv ? "probe.labQuestion" : "probe.question",
-            ["index": probed.index, "term": probed.term])
+        question =
+            l10n.forms(
+                l10n.wording == .tinykv ? "probe.labQuestion" : "probe.question",
+                ["index": probed.index, "term": probed.term])
+            + l10n.forms("probe.brief", ["index": probed.index, "term": probed.term])
         switch check.result {
         case .pending: answer = []
         case .missing: answer = l10n.forms("probe.missing")

@@ -20,11 +20,21 @@ package struct SceneNode {
         /// That leader, if there is another one that might be meant.
         package let owner: NodeID?
         package let leader: NodeID
+        /// Whether that leader has entries which it hasn't seen the node acknowledge.
+        package let isBehind: Bool
+    }
+
+    /// What the checks have found at a node.
+    package enum Failure {
+        case violation
+        /// Something that no rule of Raft covers, such as a panic.
+        case problem
     }
 
     package let log: NodeLog
     package let role: RoleLabel
     package var emphasis = Emphasis.whole
+    package var failure: Failure?
 
     // MARK: Beside its name
 
@@ -32,7 +42,10 @@ package struct SceneNode {
     /// The fields that the last step has changed.
     package var changedFields: [NodeField] = []
     package var timer: SceneTimer?
+    /// At the leader that it follows.
     package var progress: Progress?
+    /// At the leader that is repairing its log, which it may not have heard of yet.
+    package var repairProgress: Progress?
     /// Whether its applied index is that of a snapshot which its data doesn't reflect yet.
     package var isAppliedAhead = false
 
@@ -57,6 +70,8 @@ package struct SceneNode {
     // MARK: Snapshots and the user's request
 
     package var incomingSnapshot: SnapshotProgress?
+    /// Whether the story has moved on from the outcome of `incomingSnapshot`.
+    package var isSnapshotOldNews = false
     /// Whether only a snapshot can bring it up to date.
     package var needsSnapshot = false
     /// Those that it is generating or sending, oldest first.
@@ -73,6 +88,9 @@ package struct SceneNode {
 
     package var status: NodeState { log.status }
     package var id: NodeID { log.status.id }
+    package var isFrozen: Bool { !role.frozenRole.isEmpty }
+    /// The snapshot that a picture shows in its row.
+    package var snapshotInNews: SnapshotProgress? { isSnapshotOldNews ? nil : incomingSnapshot }
     /// False if it is down, or its role is unknown.
     package var leadsOrCampaigns: Bool { status.role.map { $0 != .follower } ?? false }
 

@@ -16,6 +16,7 @@ struct SceneNodeBuilder {
     private let incomingSnapshots: [NodeID: SnapshotProgress]
     private let needingSnapshot: NodeSet
     private let underRepair: NodeSet
+    private let failure: (node: NodeID, kind: SceneNode.Failure)?
     private var sentSnapshots: [SnapshotProgress] = []
     private var appends: [NodeID: [Message]] = [:]
 
@@ -31,6 +32,7 @@ struct SceneNodeBuilder {
         let world = cluster.world
         fields = viewpoint.fields
         underRepair = world.nodesUnderRepair
+        failure = Self.failure(in: world.verdict)
         markers = LogMarkers(cluster, viewpoint, underRepair: underRepair)
         leadersData = cluster.currentLeader.flatMap(world.data)
         requests = world.requestsInNews
@@ -43,6 +45,16 @@ struct SceneNodeBuilder {
         for flight in cluster.flights
         where flight.message.kind == .append && !flight.message.entries.isEmpty {
             appends[flight.message.to, default: []].append(flight.message)
+        }
+    }
+
+    /// A finding that the log allows another explanation for accuses nobody.
+    private static func failure(in verdict: ClusterVerdict) -> (NodeID, SceneNode.Failure)? {
+        switch verdict {
+        case .violated(let violation), .overruled(let violation): (violation.node, .violation)
+        case .found(let finding, _):
+            (finding.node, finding.violatedRule == nil ? .problem : .violation)
+        case .clear, .suspicious: nil
         }
     }
 
@@ -60,12 +72,15 @@ struct SceneNodeBuilder {
         node.arrivingAppends = log.status.isUp ? appends[id] ?? [] : []
         node.undeletedEntries = cluster.world.undeletedEntries(at: id)
         node.incomingSnapshot = incomingSnapshots[id]
+        node.isSnapshotOldNews =
+            viewpoint.page == nil && incomingSnapshots[id].map(cluster.world.isOldNews) == true
+        node.failure = failure?.node == id ? failure?.kind : nil
         node.sentSnapshots = sentSnapshots.filter { $0.attempt.sender == id }
         if let page = viewpoint.page {
             add(page, to: &node)
         } else {
             let pictured = NodeLogNote.Pictured(
-                vote: hasBallots, conflict: node.isUnderRepair,
+                vote: hasBallots, conflict: node.check?.answer.isEmpty == false,
                 deletion: node.check?.hasDeleted == true)
             node.note = NodeLogNote(server, in: cluster, without: pictured, l10n)
             // A repair is newer than any request that a follower has had.
@@ -82,6 +97,8 @@ struct SceneNodeBuilder {
             // A compacted entry can't be checked, whatever wrong code may answer.
             check.previous.index >= cluster.compacted(at: id).index
         else { return nil }
+        // A snapshot may have brought the entry while the rejection is still in flight.
+        if check.isRejected, check.previous == cluster.compacted(at: id) { return nil }
         return SceneCheck(check, l10n, glyphs)
     }
 
@@ -92,13 +109,19 @@ struct SceneNodeBuilder {
             switch field {
             case .timer: node.timer = SceneTimer(of: id, in: cluster)
             case .onLeaders:
-                guard let (leader, indexes) = cluster.progress(of: id) else { break }
-                node.progress = SceneNode.Progress(
-                    indexes: indexes, term: leader.term ?? 0,
-                    owner: cluster.hasOtherLeader ? leader.id : nil, leader: leader.id)
+                node.progress = cluster.progress(of: id).map(progress)
+                node.repairProgress =
+                    underRepair.contains(id) ? cluster.repairProgress(of: id).map(progress) : nil
             default: node.values[field] = cluster.value(of: field, at: id)
             }
         }
+    }
+
+    private func progress(at leader: NodeState, _ indexes: FollowerIndexes) -> SceneNode.Progress {
+        SceneNode.Progress(
+            indexes: indexes, term: leader.term ?? 0,
+            owner: cluster.hasOtherLeader ? leader.id : nil, leader: leader.id,
+            isBehind: indexes.match < leader.lastIndex ?? 0)
     }
 
     private func add(_ data: NodeData?, to node: inout SceneNode) {

@@ -29,11 +29,8 @@ package enum Glyphs: Hashable, Sendable {
 
     package var barFull: Character { pick("█", "#") }
     package var barRest: Character { pick("░", ".") }
-    /// In a log: the place of an entry in flight, and the compacted range.
-    package var inFlight: Character { pick("░", ":") }
+    /// In a log, the sides of the compacted range.
     package var compacted: Character { pick("░", "/") }
-    /// In a snapshot's progress bar, a chunk that is in flight.
-    package var chunkInFlight: Character { pick("▒", "<") }
     /// Under a log: the leader's matchIndex and nextIndex for it.
     package var matchIndex: Character { pick("▲", "^") }
     package var nextIndex: Character { pick("↑", ">") }
@@ -49,19 +46,18 @@ package enum Glyphs: Hashable, Sendable {
     /// A wire that nothing can pass, along a row and down a column.
     package var dashedLine: Character { pick("╌", ".") }
     package var dashedLane: Character { pick("╎", ":") }
-    /// Where a wire turns down or up toward its port, or joins another that does.
-    package var turnDown: Character { pick("╮", "+") }
-    package var turnUp: Character { pick("╯", "+") }
-    package var junction: Character { pick("┤", "+") }
     package var arrowUp: Character { pick("▲", "^") }
     package var arrowDown: Character { pick("▼", "v") }
-    /// The band between the sides of a partition.
-    package var band: Character { pick("╍", "/") }
+    /// The wall between the sides of a partition.
+    package var band: Character { pick("━", "/") }
     /// Where three lines merge into the middle one.
     package var mergeJoints: [Character] { pick(["┐", "┼", "┘"], ["+", "+", "+"]) }
-    /// A voter in a tally: counted, and not counted.
+    /// A chunk of a snapshot that has arrived, and one that has not.
     package var boxFull: Character { pick("■", "#") }
     package var boxEmpty: Character { pick("□", "_") }
+    /// In a tally: a voter that is counted, and one that is not.
+    package var voteCounted: Character { pick("●", "#") }
+    package var voteMissing: Character { pick("○", "o") }
     /// Marks a link that no message can cross.
     package var wall: Character { pick("×", "X") }
     /// The dash in a range of numbers.

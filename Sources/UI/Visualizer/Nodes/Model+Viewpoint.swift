@@ -43,6 +43,8 @@ extension Model {
         var viewpoint = lessonViewpoint
         viewpoint.changes = playback.changes
         viewpoint.subject = player.subject
+        viewpoint.toldEvent = player.subject?.event
+        if case .event(let main) = playback.runningCommentary { viewpoint.toldEvent = main.event }
         viewpoint.isMoving = playback.runningCommentary != nil
         viewpoint.revealsNextElection = playback.revealsNextElection
         viewpoint.hasProgress = lessonState.shownTour == nil

@@ -1,4 +1,5 @@
 import NodeTable
+import PictureParts
 import Scenes
 import TerminalUI
 
@@ -28,7 +29,7 @@ struct LegendView {
         if !layout.legend.isEmpty {
             legend.renderFull(in: layout.legend, on: &buffer)
         } else if !room.isEmpty {
-            legend.renderBrief(in: room, isTimerNamed: true, on: &buffer)
+            legend.renderBrief(in: room, on: &buffer)
         }
     }
 }

@@ -1,5 +1,6 @@
 import Narrators
 import NodeTable
+import PictureParts
 import RaftSim
 import Scenes
 import SideViews

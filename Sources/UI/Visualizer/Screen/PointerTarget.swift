@@ -1,6 +1,7 @@
 import Debugger
 import Narrators
 import NodeTable
+import PictureParts
 import RaftSim
 import SideViews
 import TerminalUI
@@ -10,7 +11,7 @@ import TerminalUI
 enum PointerTarget: Hashable {
     case pane(PaneName)
     /// A node, an entry, a ballot or a message.
-    case cluster(NodeTableView.Target)
+    case cluster(PictureTarget)
     case row(Int)
     case pastEntry(PastEntry)
     case action(Action)

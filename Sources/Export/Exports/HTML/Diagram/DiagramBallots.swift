@@ -34,7 +34,7 @@ struct DiagramBallots {
             let title: [String] =
                 [format.term(.unicode)[0]] + ballots.result(of: campaign).prefix(1)
             json.node("candidate", campaign.candidate)
-            json.color(ballots.style(of: campaign))
+            json.color(campaign.style)
             json.label("title", title.joined(separator: ": "))
             json.label("question", format.question[0])
             json.label("tally", format.tally)
@@ -56,7 +56,7 @@ struct DiagramBallots {
         json.label("detail", details.first)
         json.flag("isCounted", isCounted)
         let style: StyleRole =
-            isCounted ? .messageReplyOK : campaign[voter].style(asked: ballots.style(of: campaign))
+            isCounted ? .messageReplyOK : campaign[voter].style(asked: campaign.style)
         json.color(style)
         guard let message = ballots.awaitedMessage(of: voter, in: campaign) else { return }
         json.object("wire") { json in

@@ -32,7 +32,7 @@ struct DiagramWires {
             }
             // As in the terminal, a row has only its newest loss.
             var rows: NodeSet = []
-            for lost in messages.lost {
+            for lost in messages.lost where lost.wasLostInTransit {
                 let packet: Packet = messages.packet(of: lost)
                 let row: NodeID = packet.isOutbound ? lost.to : lost.from
                 guard !rows.contains(row) else { continue }
@@ -74,7 +74,7 @@ struct DiagramWires {
         }
         json.labels("labels", labels)
         json.color(packet.style)
-        json.flag("isRoutine", packet.rank != .other)
+        json.flag("isRoutine", packet.isRoutine)
     }
 
     /// The messages that no ballot shows. Those that are alike share a wire.

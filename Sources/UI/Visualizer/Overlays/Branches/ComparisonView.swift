@@ -1,6 +1,8 @@
 import Narrators
 import NodeTable
+import PictureParts
 import RaftSim
+import Scenes
 import TerminalUI
 
 /// Two branches: how their outcomes differ, their timelines, and their nodes at one time.
@@ -11,6 +13,11 @@ struct ComparisonView: View, ModelLocalizing {
     let offset: Int
     /// The answer to `w`, which replaces the details.
     let explanation: [String]?
+
+    /// The run's name above its nodes, and its values below them.
+    private static let rowsAroundTable = 2
+    /// A title and three events.
+    private static let rowsForStory = 4
 
     private var formatter: ComparisonFormatter { ComparisonFormatter(l10n) }
     private var outcome: OutcomeFormatter { OutcomeFormatter(sides, l10n) }
@@ -55,23 +62,37 @@ struct ComparisonView: View, ModelLocalizing {
             rest = rest.dropFirst(rows: area.height + 2 * gap)
         }
         let half = rest.width / 2
-        let lines = rest.height >= 2 * nodes + 3 ? 2 : 1
-        let height = min(rest.height, lines * nodes + 3)
+        let metrics: NodeTableMetrics = metrics(in: rest)
         for side in [1, 0] {
             let area = rest.dropFirst(columns: side == 0 ? half : 0).prefix(columns: half - 1)
             let run = sides.runs[side]
             let note =
                 run.world.now < sides.time
                 ? formatter.latest(run, at: sides.time) : l10n.time(sides.time)
+            let height: Int = metrics.height + Self.rowsAroundTable
             let inside = PaneFrame(run.name, note: note, isBoxed: false).render(
                 in: area.prefix(rows: height), on: &buffer)
-            Canvas.draw(in: inside, on: &buffer, hasTints: model.hasTints) {
-                ComparisonTable(own: run.world, other: sides.runs[1 - side].world, l10n: l10n).draw(
-                    linesPerNode: lines, on: &$0)
-            }
+            ComparedNodes(own: run.world, other: sides.runs[1 - side].world, model: model)
+                .render(in: inside, metrics: metrics, on: &buffer)
             renderStory(of: run, in: area.dropFirst(rows: height), on: &buffer)
         }
         if offset > 0 { details.render(in: screen, on: &buffer) }
+    }
+
+    /// Both sides have the same lines for each node, as many as leave some room for their events.
+    private func metrics(in rect: Rect) -> NodeTableMetrics {
+        let worlds: [Simulation] = sides.runs.map(\.world)
+        let nodes: Int = worlds.map(\.nodes.count).max() ?? 1
+        let walls: Int = (worlds.map(\.partitionGroups.count).max() ?? 1) - 1
+        let rows: Int = rect.height - Self.rowsAroundTable
+        func fits(_ lines: Int, leaving spare: Int) -> Bool {
+            NodeTableMetrics.height(nodes: nodes, walls: walls, lines: lines) + spare <= rows
+        }
+        let tall: Int? = [NodeTableMetrics.edgedLines, NodeTableMetrics.tallLines].first {
+            fits($0, leaving: Self.rowsForStory)
+        }
+        let lines: Int = tall ?? (fits(2, leaving: 0) ? 2 : 1)
+        return NodeTableMetrics(nodes: nodes, walls: walls, lines: lines, rows: rows)
     }
 
     /// At the outcome, the first events after the runs diverge; before it, the latest events.
@@ -98,113 +119,5 @@ struct ComparisonView: View, ModelLocalizing {
                 at: start == nil ? 0 : lines.count)
         }
         buffer.write(lines.map { StyledLine($0, .text) }, in: inside)
-    }
-}
-
-/// The nodes of one run, in their order. What the other run has too is gray, another term or role
-/// is underlined, and another command or leader is solid.
-private struct ComparisonTable: Localizing {
-    let own: Simulation
-    let other: Simulation
-    let l10n: Localizer
-
-    func draw(linesPerNode: Int, on canvas: inout Canvas) {
-        let (area, states, others) = (canvas.area, own.states, other.states)
-        let names = min(8, (states + others).map { canvas.width(l10n.name($0.id)) }.max() ?? 2)
-        let (left, cell) = (area.x + names + 16, linesPerNode == 1 ? 9 : area.width < 50 ? 5 : 7)
-        let indexes = indexes(fitting: (area.maxX + 1 - left) / cell)
-        canvas.put(say("comparison.index"), before: left - 1, area.y, .textDim)
-        for (column, index) in indexes.enumerated() {
-            canvas.put("\(index)", left + column * cell, area.y, .textDim)
-        }
-        let shown = states.prefix(max(0, area.height - 2) / linesPerNode)
-        for (row, state) in shown.enumerated() {
-            let (y, twin) = (area.y + 1 + row * linesPerNode, others.dropFirst(row).first)
-            func put(
-                _ text: String, _ x: Int, _ y: Int, _ width: Int, _ term: Term?, _ look: Modifiers
-            ) {
-                let text = TextMetrics.truncated(text, columns: width, glyphs: canvas.glyphs)
-                let style: StyleRole = look.isEmpty ? .textDim : term.map(StyleRole.term) ?? .text
-                if look == .solid { canvas.fill(" ", x, x + width, y, style, look) }
-                canvas.put(text, x, y, style, look)
-            }
-            let role = role(of: state, in: own)
-            let isSame = twin.map { self.role(of: $0, in: other) } == role
-            put(l10n.name(state.id), area.x + 1, y, names, nil, .bold)
-            put(
-                role, left - 14, y, 9, state.term,
-                isSame ? [] : state.role == .leader ? .solid : .underlined)
-            put(
-                state.term.map { "t\($0)" } ?? "?", left - 4, y, 4, state.term,
-                state.term == twin?.term ? [] : .underlined)
-            for (column, index) in indexes.enumerated() {
-                let (texts, twins) = (
-                    entry(index, of: state), twin.flatMap { entry(index, of: $0) }
-                )
-                let isGone = [state, twin].map { index <= $0?.log?.base.index ?? 0 }
-                let look: Modifiers =
-                    texts == twins || texts == nil || isGone[1]
-                    ? [] : texts?[1] == twins?[1] ? .underlined : .solid
-                let lines =
-                    texts ?? ["\(isGone[0] ? canvas.glyphs.compacted : canvas.glyphs.missing)"]
-                for (line, text) in (linesPerNode == 1 ? [lines.joined(separator: " ")] : lines)
-                    .enumerated()
-                {
-                    let look = line == 1 && look == .underlined ? [] : look
-                    put(text, left + column * cell, y + line, cell - 1, state.term(at: index), look)
-                }
-            }
-        }
-        let hidden = states.count - shown.count
-        let footer = hidden > 0 ? say("comparison.moreNodes", count: hidden) : values
-        canvas.put(
-            TextMetrics.truncated(footer, columns: area.width - 1, glyphs: canvas.glyphs),
-            area.x + 1, area.maxY - 1, .text, .bold)
-    }
-
-    private func role(of state: NodeState, in world: Simulation) -> String {
-        guard state.isUp else { return say("rows.crashed") }
-        if world.node(state.id)?.isFrozen == true { return say("nodes.frozen") }
-        if world.isDeposed(state.id) { return forms("rows.oldLeader").last ?? "" }
-        return state.role == .leader ? say("rows.leader") : state.role.map(l10n.name) ?? "?"
-    }
-
-    /// An entry's term and its command. The term is in parentheses until the node commits it.
-    private func entry(_ index: LogIndex, of state: NodeState) -> [String]? {
-        guard let log = state.log, index > log.base.index, index <= log.lastIndex else {
-            return nil
-        }
-        let term = "t\(log[index].term)"
-        return [
-            index <= state.commit ?? .max ? term : "(\(term))",
-            CommandFormatter(l10n).cell(log[index]),
-        ]
-    }
-
-    /// The last indexes, or those from the first conflict between the runs on.
-    private func indexes(fitting count: Int) -> Range<LogIndex> {
-        let logs = (own.states + other.states).compactMap(\.log)
-        let end = (logs.map(\.lastIndex).max() ?? 0) + 1
-        var first = end - count
-        for case .logsPart(let index) in ComparisonViewModel.differences(own, other).map(\.subject)
-        {
-            first = min(first, index + 1)
-        }
-        first = max(first, logs.map(\.firstIndex).min() ?? 1)
-        return first..<max(first, min(end, first + count))
-    }
-
-    /// The values that differ between the nodes that have applied the most in each run.
-    private var values: String {
-        let newest = [own, other].compactMap {
-            $0.nodes.max { NodeState($0).applied ?? 0 < NodeState($1).applied ?? 0 }
-        }
-        return BranchComparison.differences(newest[0], newest[1]).compactMap { difference in
-            guard case .value(let key) = difference.subject else { return nil }
-            guard case .data(let value?) = difference.one else {
-                return say("comparison.notSet", ["key": key])
-            }
-            return CommandFormatter(l10n).pair(Array(key.utf8), value)
-        }.joined(separator: ", ")
     }
 }

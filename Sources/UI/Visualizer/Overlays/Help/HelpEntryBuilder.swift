@@ -1,5 +1,6 @@
 import HelpSearch
 import Narrators
+import PictureParts
 import RaftSim
 import Scenes
 import TerminalUI

@@ -1,5 +1,6 @@
 import Localization
 import Narrators
+import PictureParts
 import RaftSim
 import Scenes
 import SideViews

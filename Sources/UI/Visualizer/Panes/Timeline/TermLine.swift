@@ -1,5 +1,5 @@
 import Narrators
-import NodeTable
+import PictureParts
 import RaftSim
 import Scenes
 import TerminalUI

@@ -1,5 +1,5 @@
 import Narrators
-import NodeTable
+import PictureParts
 import RaftSim
 import SideViews
 import TerminalUI

@@ -1,0 +1,185 @@
+import Narrators
+import RaftSim
+import TerminalUI
+
+/// What a leader or candidate has counted: votes, or the acknowledgments of one entry.
+package struct SceneTally {
+    package enum Subject: Equatable {
+        case votes, preVotes
+        case entry(LogIndex)
+    }
+
+    package enum Verdict: Equatable {
+        /// It is waiting for more.
+        case counting
+        /// It has enough, and has yet to act on that.
+        case majority
+        case won, passedPreVote, wonWithoutMajority, ended, cannotWin
+        case committed
+        /// The voters that can still acknowledge the entry are no majority.
+        case cannotCommit
+        /// The entry is from an older term, so no count commits it (§5.4.2).
+        case undecidable
+    }
+
+    /// The count among one set of voters.
+    package struct Share: Equatable {
+        package let counted: Int
+        package let needed: Int
+        package let voters: Int
+    }
+
+    package let subject: Subject
+    /// A joint configuration has two, that of the old voters first.
+    package let shares: [Share]
+    package let verdict: Verdict
+    /// Whether more may have been counted than a log shows.
+    package private(set) var isLowerBound = false
+    /// The forms of why an entry from an older term has to wait (Figure 8); empty if none does.
+    package private(set) var caveat: [String] = []
+
+    init(_ campaign: Campaign, in world: Simulation) {
+        subject = campaign.isPreVote ? .preVotes : .votes
+        shares = Self.shares(of: campaign.votes.granted, in: campaign.quorum)
+        isLowerBound = !campaign.isComplete
+        let hasMajority: Bool = campaign.quorum.isReached(by: campaign.votes.granted)
+        switch campaign.outcome {
+        case .won where hasMajority || !campaign.isComplete:
+            verdict = campaign.isPreVote ? .passedPreVote : .won
+        case .won: verdict = .wonWithoutMajority
+        case .ended: verdict = .ended
+        case .running where world.cannotWin(campaign): verdict = .cannotWin
+        case .running: verdict = hasMajority ? .majority : .counting
+        }
+    }
+
+    /// The acknowledgments of the entry that a leader is waiting for, or else of its last commit
+    /// for as long as that is news.
+    /// - Parameter named: the entries that a page is about, or the selected one.
+    /// - Returns: nil if the leader counts nothing, or too little is known about it.
+    init?(
+        of leader: NodeID, named: ClosedRange<LogIndex>?, in cluster: ClusterOverview,
+        _ l10n: Localizer
+    ) {
+        let world: Simulation = cluster.world
+        let status: NodeState = cluster.status(of: leader)
+        guard let commit = status.commit, let last = status.lastIndex, last > 0 else { return nil }
+        let index: LogIndex = Self.awaitedIndex(of: status, named: named) ?? commit
+        guard let nodes = world.acknowledgers(of: index, at: leader) else { return nil }
+        let quorum: Quorum = world.quorum(of: leader)
+        let isFromOwnTerm: Bool = status.term(at: index) == status.term
+        subject = .entry(index)
+        shares = Self.shares(of: nodes, in: quorum)
+        guard index > commit else {
+            // A commit is news until the nodes that have the entry and can hear of it have.
+            let unaware: NodeSet = world.reachable(from: leader).intersection(nodes)
+                .subtracting(world.nodesAware(ofCommitAt: index))
+            guard !unaware.isEmpty, isFromOwnTerm, quorum.isReached(by: nodes) else { return nil }
+            verdict = .committed
+            return
+        }
+        if !isFromOwnTerm {
+            verdict = .undecidable
+        } else if quorum.isReached(by: nodes) {
+            verdict = .majority
+        } else {
+            let isStuck: Bool = Self.isStuck(status, at: index, counted: nodes, in: cluster)
+            verdict = isStuck ? .cannotCommit : .counting
+        }
+        caveat = Self.caveat(upTo: index, of: status, in: cluster, l10n)
+    }
+
+    private static func shares(of counted: NodeSet, in quorum: Quorum) -> [Share] {
+        let halves: [Majority] = [quorum.outgoing, quorum.incoming].compactMap { $0 }
+        return halves.map { half in
+            Share(
+                counted: half.voters.intersection(counted).count, needed: half.needed,
+                voters: half.voters.count)
+        }
+    }
+
+    /// The uncommitted entry that is named, or else the first one from the leader's own term,
+    /// which is the first that a count can commit (§5.4.2). Without one, it is the last entry.
+    private static func awaitedIndex(of leader: NodeState, named: ClosedRange<LogIndex>?)
+        -> LogIndex?
+    {
+        let (commit, last) = (leader.commit ?? 0, leader.lastIndex ?? 0)
+        guard commit < last else { return nil }
+        if let named, named.overlaps(commit + 1...last) { return max(commit + 1, named.lowerBound) }
+        let firstOwn: LogIndex = (commit + 1..<last + 1).partitioningIndex {
+            leader.term(at: $0) == leader.term
+        }
+        return min(firstOwn, last)
+    }
+
+    /// Whether a leader gets no majority for an entry unless a link or a node comes back.
+    private static func isStuck(
+        _ leader: NodeState, at index: LogIndex, counted: NodeSet, in cluster: ClusterOverview
+    ) -> Bool {
+        let world: Simulation = cluster.world
+        guard world.isSafetyGuaranteed, let term = leader.term else { return false }
+        let entry = Position(index: index, term: term)
+        if world.fate(of: entry).isSuperseded { return true }
+        var possible: NodeSet = counted.union(world.reachable(from: leader.id)).union([leader.id])
+        let quorum: Quorum = world.quorum(of: leader.id)
+        guard !quorum.isReached(by: possible) else { return false }
+
+        // Over a cut link, a node can still get what is in flight, and acknowledge what it has.
+        var informed: NodeSet = world.copies(of: entry).holders
+        for flight in cluster.flights {
+            if flight.message.to == leader.id { possible.insert(flight.message.from) }
+            if flight.message.from == leader.id { informed.insert(flight.message.to) }
+        }
+        for node in informed where world.node(node)?.isRunning == true {
+            if !world.network[node, leader.id].isCut { possible.insert(node) }
+        }
+        return !quorum.isReached(by: possible)
+    }
+
+    private static func caveat(
+        upTo counted: LogIndex, of leader: NodeState, in cluster: ClusterOverview, _ l10n: Localizer
+    ) -> [String] {
+        let index: LogIndex = leader.term(at: counted) == leader.term ? counted - 1 : counted
+        guard index > leader.commit ?? 0, let term = leader.term(at: index), term != leader.term
+        else { return [] }
+        if index <= cluster.committed {
+            // An earlier leader has committed it, which this one can't know.
+            return l10n.forms("tally.olderTermUnproven", ["index": index, "term": term])
+        }
+        // Of a leader with a bug, or of foreign code, we know only what the rule says.
+        return l10n.forms(
+            cluster.world.nodesFollowRules ? "tally.olderTerm" : "tally.olderTermByRule",
+            ["index": index, "term": term])
+    }
+}
+
+extension SceneTally {
+    /// The forms of its verdict, the longest first.
+    package func verdictForms(_ l10n: Localizer) -> [String] {
+        switch verdict {
+        case .counting: countingForms(l10n)
+        case .majority: l10n.forms("tally.hasMajority")
+        case .won: l10n.forms("tally.elected")
+        case .passedPreVote: l10n.forms("tally.passed").suffix(1)
+        case .wonWithoutMajority: l10n.forms("tally.wonShort")
+        case .ended: l10n.forms("tally.ended")
+        case .cannotWin: l10n.forms("tally.hopeless")
+        case .committed: l10n.forms("tally.committed").suffix(1)
+        case .cannotCommit: l10n.forms("tally.stuck")
+        case .undecidable: []
+        }
+    }
+
+    private func countingForms(_ l10n: Localizer) -> [String] {
+        guard shares.count == 1 else {
+            return l10n.forms(
+                "tally.needsHalves", ["old": shares[0].needed, "new": shares[1].needed])
+        }
+        let needs: [String] = l10n.forms("tally.needs", ["needed": shares[0].needed]).suffix(1)
+        guard !isLowerBound else {
+            return l10n.forms("tally.hasAtLeast", ["counted": shares[0].counted]) + needs
+        }
+        return l10n.forms("tally.has", ["counted": shares[0].counted, "needed": shares[0].needed])
+            + needs
+    }
+}
