@@ -368,10 +368,11 @@ def test_the_rows_follow_a_store_from_a_reply_to_a_loaded_snapshot(program, vari
     assert awaiting.snapshot == ["snapshot 1–14 from n1", "in flight"]
     installing = read_table(frame("n3 receives MsgSnapshot"))["n3"]
     assert installing.role == "follower" and "installing" in installing.words
-    # A narrower table has no room for the data.
     loaded = read_table(frame("n3 has loaded", size="120x36"))["n3"]
     assert loaded.role == "follower" and "snapshot 1–14 loaded" in loaded.words
-    assert "n=7" in loaded.data
+    assert loaded.applied == 14
+    # A wide table shows the data of a node that has no other note.
+    assert read_table(frame("n3 has loaded", size="120x36"))["n2"].data == "n=7"
 
 
 def type_commands(pane, *commands):

@@ -56,7 +56,7 @@ def test_keys_drive_the_code_and_the_recording_works_without_it(program, folder)
         page = (folder / "page.html").read_text()
         assert "starting an election in term 1" in page and "x=1" in page
         pane.run(quoted(program, recording, "--end"))
-        pane.until("Python Raft.*what-if-1")
+        pane.until("what-if-1.*Python Raft")
 
 
 def test_edit_rebuild_and_replay(program, folder):

@@ -14,6 +14,62 @@ pytestmark = pytest.mark.cpu
 # These few reach every situation.
 CI_SEEDS = range(3, 15)
 SOAK_SEEDS = range(1, 121)
+# About half of what the frames of CI's seeds have. A reader that skipped a part would find nothing
+# false in it.
+LEAST_JUDGED = {
+    # Cards
+    "frame-role": 500,
+    "frame-state": 500,
+    "frame-applied": 500,
+    "frame-follows": 25,
+    "frame-frozen": 4,
+    # Logs
+    "frame-cell": 1300,
+    "frame-cell-index": 1300,
+    "frame-cell-state": 1300,
+    "frame-cell-command": 1000,
+    "frame-cell-remark": 25,
+    "frame-log-length": 500,
+    "frame-fold": 30,
+    "frame-fold-start": 25,
+    "frame-compacted": 280,
+    "frame-compacted-term": 150,
+    "frame-chunk-boxes": 14,
+    # Tallies
+    "frame-candidate-has-tally": 60,
+    "frame-leader-has-tally": 50,
+    "frame-marks-of-votes": 70,
+    "frame-marks-of-acknowledgments": 50,
+    "frame-majority": 10,
+    "tally.has": 40,
+    "tally.needsHalves": 6,
+    "tally.elected": 6,
+    "tally.hopeless": 18,
+    "tally.stuck": 18,
+    # Votes
+    "frame-vote-title": 70,
+    "frame-vote-mark": 230,
+    "ballot.isAsked": 60,
+    "ballot.traveling": 50,
+    "ballot.lost": 12,
+    # Notes
+    "rows.doomed": 4,
+    "tally.unaware": 9,
+    "wire.progress": 60,
+    "wire.labProgress": 15,
+    # Wires
+    "frame-dead-wire": 330,
+    "frame-pill-arrowhead": 60,
+    "frame-pill-name": 100,
+    "frame-pill-vote": 20,
+    "frame-pill-refusal": 6,
+    "frame-pill-term": 3,
+    "frame-pill-entries": 14,
+    "frame-pill-command": 4,
+    "frame-pill-acknowledgment": 18,
+    "frame-pill-rejection": 4,
+    "frame-pill-chunks": 12,
+}
 
 
 @pytest.fixture(scope="module")
@@ -34,15 +90,19 @@ def test_every_statement_is_true(report: Report) -> None:
 @pytest.mark.parametrize(
     "key",
     [
-        *("frame-state", "frame-follows", "frame-cell-state", "frame-compacted", "frame-boxes"),
         *("html-side", "html-votes", "html-ballot", "html-chunks"),
-        *("grid.compacted", "grid.chunks", "snapshot.label.from", "snapshot.label.addressed"),
+        *("grid.compacted", "snapshot.label.from", "snapshot.label.addressed"),
         "told-once",
     ],
 )
 def test_pictures_are_understood(report: Report, key: str) -> None:
     """These checks depend on a pattern, and would pass if it matched nothing."""
     assert report.judged[key] > 0
+
+
+def test_every_part_of_the_table_is_read(report: Report) -> None:
+    counts = {key: report.judged[key] for key in LEAST_JUDGED}
+    assert {key: count for key, count in counts.items() if count < LEAST_JUDGED[key]} == {}
 
 
 def test_sessions_reach_every_situation(report: Report) -> None:

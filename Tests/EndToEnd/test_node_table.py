@@ -8,7 +8,7 @@ import pytest
 from audit import pictures, scenes
 from audit.catalog import Catalog
 from audit.history import History
-from audit.node_table import State, UnreadableTable, read_table
+from audit.node_table import Heading, Pill, State, UnreadableTable, read_table
 from audit.program import Program as AuditedProgram
 from audit.truth import Truth
 from support import Program
@@ -41,12 +41,14 @@ def test_every_layout_is_read_alike(program: Program, size: str) -> None:
     stale, leader = table["n1"], table["n3"]
     assert stale.role.startswith("stale")
     assert (stale.term, stale.commit, stale.applied) == (1, 1, 1)
-    assert (stale.cells[-1].index, stale.cells[-1].state) == (2, State.CONFLICTING)
+    assert (stale.cells[-1].index, stale.cells[-1].is_marked) == (2, True)
     assert (leader.role, leader.term, leader.commit, leader.applied) == ("LEADER", 2, 2, 2)
     assert [(cell.index, cell.term) for cell in leader.cells] == [(1, 1), (2, 2), (3, 2)]
-    assert leader.cells[1].state in (State.COMMITTED, State.APPLIED)
+    assert leader.cells[1].state == State.COMMITTED
     assert (leader.cells[2].state, leader.cells[2].caption) == (State.ON_DISK, "y=2")
-    assert "entry 3: 1 of 5" in leader.words
+    assert leader.notes[0].startswith("●○○│○○ entry 3")
+    pills = [pill for row in table.sides[1].rows for pill in row.wire.pills]
+    assert {Pill("y=2", heading, is_above=False) for heading in Heading} & set(pills)
 
 
 def test_a_frame_without_a_table_is_refused() -> None:
@@ -83,7 +85,7 @@ def false_keys(program: Program, module_folder: Path) -> FalseKeys:
         keys = set()
         for history in histories:
             truths = [Truth(history, moment) for moment in history.session.moments]
-            verdicts = pictures.judge(forger, catalog, history.session, truths)
+            verdicts = pictures.judge_frames(forger, catalog, history.session, truths)
             keys |= {statement.key for statement, verdict in verdicts if verdict is False}
         return keys
 
@@ -94,47 +96,137 @@ def test_the_real_tables_are_true(false_keys: FalseKeys) -> None:
     assert false_keys("", "") == set()
 
 
+CARDS = [
+    (" new voters", " new voters, 1 of 1", "frame-majority"),
+    ("n4 candidate", "n4 follower ", "frame-role"),
+    ("stale LEADER", "LEADER      ", "frame-stale"),
+    ("follows n1", "follows n3", "frame-follows"),
+    ("n4 follower      ", "n4 frozen follower", "frame-frozen"),
+    ("n2 follower ", "n2 learner  ", "rows.learner"),
+    ("voted n3  ", "voted n2  ", "frame-state"),
+    ("c3 a2", "c2 a2", "frame-state"),
+    ("c3 a2", "c3 a3", "frame-applied"),
+    ("applied 2", "applied 1", "frame-applied"),
+]
+LOGS = [
+    ("▐ term 2 ", "▐ term 1 ", "frame-cell"),
+    ("t1 t1 t1│", "t1 t2 t1│", "frame-cell"),
+    ("╭t1!─╮", "╭─t1─╮", "frame-cell-state"),
+    ("▀▀ ── ▘▘▘", "▀▀ ▀▀ ▘▘▘", "frame-cell-state"),
+    ("on disk │", "conflict│", "frame-cell-remark"),
+    ("│k2=2│", "│k2=3│", "frame-cell-command"),
+    ("1     2     3", "1     3     4", "frame-cell-index"),
+    ("▐ term", "▐ Term", "frame-log-length"),
+    ("t1 t1 t1  t1", "t1 t1 t2  t1", "frame-fold"),
+    ("t1 t1 t1  t1", "t1 t1 t2  t1", "frame-fold-start"),
+    ("k1 3–9", "k1 4–9", "frame-log-length"),
+    ("  1–9  ", "  1–8  ", "frame-compacted"),
+    ("last term 1", "last term 2", "frame-compacted-term"),
+    ("1–13 from n1", "1–13 from n2", "snapshot.label.from"),
+    ("4 of 6 chunks", "4 of 7 chunks", "grid.chunks"),
+    ("■■■■□□", "■■■□□□", "frame-chunk-boxes"),
+]
+TALLIES = [
+    ("●●○│○○ entry 2", "●○○│○○ entry 2", "frame-marks-of-acknowledgments"),
+    ("●●○│○○ entry 2", "●●│○○○ entry 2", "frame-marks-of-acknowledgments"),
+    ("○○│○+○○○│○○", "○○○│○○+○○│○", "frame-marks-of-acknowledgments"),
+    ("●●○│○○ entry 2", "1/5 entry 2   ", "tally.share"),
+    ("○○│○+○○○│○○", "0/3+1/5    ", "tally.joint"),
+    ("●●○│○○ entry 2", "●●○│○○ votes  ", "frame-tally-owner"),
+    ("●●○│○○ entry 2", "              ", "frame-leader-has-tally"),
+    ("●○○│○○", "●●○│○○", "frame-marks-of-votes"),
+    ("●○○│○○", "      ", "frame-candidate-has-tally"),
+    ("has 1, needs 2", "has 0, needs 2", "tally.has"),
+    ("has 1, needs 2", "has 1, needs 3", "tally.has"),
+    ("has 1, needs 2", "has 1, wants 2", "frame-label"),
+    (" needs 3 ", " needs 2 ", "tally.needs"),
+    ("2 old, 3 new", "3 old, 2 new", "tally.needsHalves"),
+    ("has 1, needs 2", "has a majority", "frame-has-majority"),
+    ("has 1, needs 2", "can't commit  ", "tally.stuck"),
+    ("can't commit", "committed   ", "tally.committed"),
+    ("can't win", " elected ", "tally.elected"),
+    ("can't win", " passed  ", "tally.passed"),
+    ("can't win", "  ended  ", "tally.ended"),
+    ("has 1, needs 2", "  can't win   ", "tally.hopeless"),
+]
+VOTES = [
+    ("votes for n4", "for n4, term 9", "frame-vote-title"),
+    ("votes for n4", "  votes for n4", "frame-has-ballots"),
+    ("● yes", " yes ", "frame-vote-mark"),
+    ("not asked yet", "     yes     ", "rows.yes"),
+    ("not asked yet", "     no      ", "rows.no"),
+    ("not asked yet", "    asked    ", "ballot.isAsked"),
+    ("not asked yet", "    lost     ", "ballot.lost"),
+    ("not asked yet", "  was down   ", "ballot.wasDown"),
+    ("not asked yet", "    down     ", "ballot.down"),
+    ("not asked yet", "   ignored   ", "ballot.ignored"),
+    ("not asked yet", " not a voter ", "ballot.notVoter"),
+    ("no: n3 is behind", "  not asked yet ", "ballot.notAskedYet"),
+    ("no: n3 is behind", "  no: voted n1  ", "ballot.voted"),
+    ("no, coming", "no: unsure", "frame-label"),
+    ("not sent yet", "n2 is behind", "ballot.logBehind"),
+    ("not sent yet", "  in flight ", "ballot.traveling"),
+    ("in flight", " counted ", "ballot.counted"),
+    ("in flight", "not sent ", "ballot.notSent"),
+    ("in flight", "  3 > 1  ", "ballot.lastIndexes"),
+    ("in flight", " t2 > t1 ", "ballot.lastTerms"),
+    (" counted", "too late", "ballot.tooLate"),
+]
+NOTES = [
+    ("nothing to n5", "will be overwritten", "rows.doomed"),
+    ("nothing to n5", "conflict", "rows.contradicts"),
+    ("nothing to n5", "nothing to n2", "rows.nothingTo"),
+    ("nothing to n5", "nothing from n5", "rows.nothingFrom"),
+    ("nothing from n1", "no link to n1", "rows.noLink"),
+    ("nothing from n1", "unresponsive", "rows.idle"),
+    ("nothing from n1", "its disk is full", "rows.diskFull"),
+    ("nothing from n1", "not a voter", "ballot.notVoter"),
+    ("nothing from n1", "all is well", "frame-label"),
+    ("unaware of term 2", "unaware of term 1", "tally.unaware"),
+    ("can't commit entry 2", "can't commit entry 3", "tally.olderTerm"),
+    ("match 1, next 14", "match 2, next 14", "wire.progress"),
+    ("nextIndex 14", "nextIndex 13", "wire.progress"),
+    ("match 1, next 14", "n2: match 1, next 14", "wire.progress"),
+    ("entry 3: missing", "entry 1: missing", "probe.missing"),
+    ("entry 3: missing", "entry 3: t1?", "frame-question"),
+    ("client waits: k1=1", "client waits: k1=2", "ending.label.waits"),
+    ("client waits: k1=1", "k1=1: OK → client", "ending.label.reply"),
+    ("k2=2 k3=3", "k2=2 k3=4", "data.labeled"),
+    ("entry 3 is committed", "entry 2 is committed", "card.forgottenCommit"),
+]
+WIRES = [
+    ("◄ yes", "◄ no ", "frame-pill-vote"),
+    ("◄ yes", "yes ►", "frame-pill-vote"),
+    ("vote? ►", "◄ vote?", "frame-pill-name"),
+    ("heartbeat", " proposal", "frame-pill-name"),
+    ("no: voted n5", "no: voted n4", "frame-pill-refusal"),
+    ("◄ has 2", "◄ has 3", "frame-pill-acknowledgment"),
+    ("no match at 2", "no match at 1", "frame-pill-rejection"),
+    ("no match at 2", "  prev 2, t1 ", "frame-pill-question"),
+    ("no match at 2", "    term 9   ", "frame-pill-term"),
+    ("3–13 ×11", "3–12 ×11", "frame-pill-entries"),
+    ("3–13 ×11", "3–13 ×19", "frame-pill-entries"),
+    ("entries 3–13", " chunks 3–4 ", "frame-pill-chunks"),
+    ("entries 3–13", "  commit 7  ", "frame-pill-commit"),
+    ("entries 3–13", "   k20=20   ", "frame-pill-command"),
+    ("entries 3–13", "    lost    ", "frame-pill-lost"),
+    ("╌╌╌×", "►╌╌×", "frame-pill-arrowhead"),
+    ("╌╌╌×", "────", "frame-dead-wire"),
+]
+WALLS = [
+    ("C-old only", "C-new only", "band.newOnly"),
+    ("C-new only", "C-old only", "band.oldOnly"),
+    ("▼ 3 voters", "▼ 4 voters", "band.majority"),
+    ("▲ 2 voters", "▲ 1 voter", "band.noMajority"),
+    ("2 running", "1 running", "band.tooFewRunning"),
+    ("▲ 2 voters", "▲ 2 nodes", "frame-label"),
+    ("▲ 2 voters", "  2 voters", "frame-bands"),
+    ("PARTITION", "partition", "frame-sides"),
+]
+
+
 @pytest.mark.parametrize(
-    ("old", "new", "key"),
-    [
-        (" new voters", " new voters, 1 of 1", "frame-majority"),
-        ("n4 candidate", "n4 follower ", "frame-role"),
-        ("stale LEADER", "LEADER      ", "frame-stale"),
-        ("follows n1", "follows n3", "frame-follows"),
-        ("voted n3", "voted n2", "frame-state"),
-        ("data: k1=1", "data: k1=2", "data.labeled"),
-        ("▐ term 2 ", "▐ term 1 ", "frame-cell"),
-        ("┃ term 1! ┃", "│ term 1  │", "frame-cell-state"),
-        ("▐ term", "▐ Term", "frame-has-cells"),
-        ("■■□□□", "■□□□□", "frame-boxes"),
-        ("entry 2: 2 of 5", "entry 2: 1 of 5", "tally.share"),
-        ("entry 2: 2 of 5", "entry 2: 2 in 5", "frame-has-tally"),
-        ("2 of 5 votes", "2 of 4 votes", "tally.share"),
-        ("needs 3", "needs 1", "tally.needs"),
-        (", needs 3", ", wants 3", "frame-label"),
-        ("of 3, new", "of 4, new", "tally.joint"),
-        ("needs 2", "needs 1", "tally.needsBoth"),
-        (", needs 3", ", committed", "tally.committed"),
-        ("cannot win: it needs 3", "won", "tally.won"),
-        ("cannot win: it needs 3", "passed", "tally.passed"),
-        ("cannot win: it needs 3", "ended", "tally.ended"),
-        (", won", ", cannot win", "tally.cannotWin"),
-        ("up to entry 2", "up to entry 3", "tally.committedUpTo"),
-        ("unaware of term 2", "unaware of term 1", "tally.unaware"),
-        ("is from term 1:", "is from term 2:", "tally.olderTerm"),
-        ("has entry 2", "has entry 3", "wire.holds"),
-        ("counted for entry 2", "has entry 2", "wire.holds"),
-        ("counted for entry 2", "counted for entry 3", "wire.counted"),
-        ("entry 3 is committed,", "entry 2 is committed,", "card.forgottenCommit"),
-        ("C-old only", "C-new only", "band.newOnly"),
-        ("C-new only", "C-old only", "band.oldOnly"),
-        ("▼ 3 voters", "▼ 4 voters", "band.majority"),
-        ("▲ 2 voters", "▲ 1 voter", "band.noMajority"),
-        ("2 running", "1 running", "band.tooFewRunning"),
-        ("▲ 2 voters", "▲ 2 nodes", "frame-label"),
-        ("▲ 2 voters", "  2 voters", "frame-bands"),
-        ("PARTITION", "partition", "frame-sides"),
-    ],
+    ("old", "new", "key"), CARDS + LOGS + TALLIES + VOTES + NOTES + WIRES + WALLS
 )
 def test_a_forgery_is_noticed(false_keys: FalseKeys, old: str, new: str, key: str) -> None:
     assert key in false_keys(old, new)

@@ -51,10 +51,10 @@ def test_the_marker_compiles(folder):
     edit(scenes / "Nodes/LogMarker.swift", "countedCopy(in: log) +", f"{call} @")
     edit(scenes / "Nodes/LogMarker.swift", "private func countedCopy", method + "@")
     compile_module(scenes, "-emit-module", "-o", folder / "Scenes.swiftmodule")
-    table = copy_module("NodeTable", folder)
-    edit(table / "Logs/LogMarks.swift", "case .matchIndex:", sign + "@")
-    edit(table / "Legend/LegendSymbol+Sample.swift", "case .countedCopy:", sample + "@")
-    compile_module(table, "-typecheck")
+    parts = copy_module("PictureParts", folder)
+    edit(parts / "Logs/LogMarks.swift", "case .nextIndex:", sign + "@")
+    edit(parts / "Legend/LegendSymbol+Sample.swift", "case .countedCopy:", sample + "@")
+    compile_module(parts, "-typecheck")
 
 
 def test_the_overlay_compiles(folder):

@@ -6,7 +6,8 @@
    tells which template and which values each `sentence` of an answer came from.
 3. `history`, `truth`, `attempts` and `user_requests` derive the facts from the reports alone.
 4. `predicates` judge the sentences, and `pictures` judges a frame and a web page's data.
-   It reads the frame's `node_table`, and passes `labels` and `tallies` to the same predicates.
+   `frames` reads the `node_table`, and passes its `notes`, `tallies` and `vote_table` to the same
+   predicates as `labels`. It compares the cards, the logs and the `pills` with the truth itself.
 
 `auditor` runs these steps for each seed, and collects the verdicts in a `report`.
 """

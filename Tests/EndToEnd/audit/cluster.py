@@ -91,6 +91,11 @@ class Configuration:
     def majorities(self) -> list[int]:
         return [majority_of(half) for half in self.halves]
 
+    @property
+    def majority_sizes(self) -> list[int]:
+        """The numbers of "2 of 3 old and 3 of 5 new voters"."""
+        return [size for half in reversed(self.halves) for size in (majority_of(half), len(half))]
+
     def tally(self, nodes: set[int]) -> Tally:
         return [(len(half & nodes), majority_of(half)) for half in self.halves]
 

@@ -8,14 +8,16 @@ from collections.abc import Iterator
 
 from .catalog import PLACEHOLDER, Catalog
 from .cluster import Moment
+from .findings import Label
 from .sentence import Answer, Line, Sentence
+from .user_requests import ERRORS
 
 SHARED_KEYS = (
     r"(snapshot|ending)\.label\..*|data\.(labeled|notLoaded)|grid\.(chunks|undeleted)"
     r"|snapshot\.startedOver|page\.interrupted"
 )
-FRAME_KEYS = re.compile(rf"{SHARED_KEYS}|card\.generating")
-PAGE_KEYS = re.compile(rf"{SHARED_KEYS}|export\.generating")
+ERROR_NAMES = "|".join(name for names in ERRORS.values() for name in names)
+REPLY = rf"OK|no such key|value \w+|{ERROR_NAMES}"
 # What a placeholder can stand for, unless it is a number or a node.
 VALUES = {
     "name": r"snapshot(?: [\d–]+)?",
@@ -23,7 +25,7 @@ VALUES = {
     "client": r"client|c\d+",
     "command": r"k\d+=\d+|get k\d+",
     "data": r".+",
-    "reply": r"(?!get )[\w ]+",
+    "reply": REPLY,
     "range": r"\d+(?:–\d+)?",
     "key": r"\S+",
     "reason": r".+",
@@ -31,39 +33,69 @@ VALUES = {
     "value": r"[^)]+",
     "needs": r"needs .+",
     "voters": r"\d+(?: voters?)?",
+    "yes": r"yes|would",
+    "sign": r"[<>]",
+    "entries": r"(?:entry |entries )?\d+(?:(?:–| through | and )\d+)?",
+    "node": r"n?\d+(?:(?:, | and |\.\.)n\d+)*",
+    "rate": r"[\d.]+%",
     "fates": r"\d+ \w+(?:, \d+ \w+)*",
 }
 
 
 class LabelReader:
-    def __init__(self, catalog: Catalog, keys: re.Pattern[str]) -> None:
+    def __init__(self, catalog: Catalog, keys: str) -> None:
         self.patterns = [
             (key, pattern_of(variant, VALUES))
-            for key in filter(keys.fullmatch, catalog.keys)
+            for key in filter(re.compile(keys).fullmatch, catalog.keys)
             for variants in catalog.messages[key].values()
-            # A snapshot's shortest labels, such as "link cut", have other uses too.
-            for variant in (variants[:2] if key.startswith("snapshot") else variants)
+            for variant in variants
             # A bare placeholder would match any label.
             if not PLACEHOLDER.fullmatch(variant)
         ]
 
-    def read(self, label: str, id: int, moment: Moment, before: str = "") -> Sentence | None:
-        """The sentence that a label in a node's row is. Its line starts with the node."""
-        prefix = f"n{id}: {before}"
-        for key, pattern in self.patterns:
-            if match := pattern.fullmatch(label):
-                sentence = Sentence(key, len(prefix), None, label, match.groupdict())
-                Answer(moment, "export").add(Line(prefix + label, [sentence], None))
-                return sentence
-        return None
+    def knows(self, text: str) -> bool:
+        return any(pattern.fullmatch(text) for _, pattern in self.patterns)
 
-    def search(self, text: str, id: int, moment: Moment) -> Iterator[Sentence]:
-        """The sentences anywhere in a text."""
+    def label(self, text: str, id: int, moment: Moment, before: str = "") -> Label:
+        """The sentences that a text in a node's row can be. Their line starts with the node."""
+        matches = [(key, pattern.fullmatch(text)) for key, pattern in self.patterns]
+        readings = [
+            sentence_in_row(key, text, match.groupdict(), f"n{id}: {before}", moment)
+            for key, match in matches
+            if match
+        ]
+        return Label(text, readings)
+
+    def search(self, text: str, id: int, moment: Moment) -> Iterator[Label]:
+        """The labels anywhere in a text."""
         for _, pattern in self.patterns:
             for match in pattern.finditer(text):
                 before = " ".join([*text[: match.start()].split(), ""])
-                if sentence := self.read(match[0], id, moment, before):
-                    yield sentence
+                yield self.label(match[0], id, moment, before)
+
+
+def sentence_in_row(
+    key: str, text: str, values: dict[str, str], before: str, moment: Moment
+) -> Sentence:
+    sentence = Sentence(key, len(before), None, text, values)
+    Answer(moment, "export").add(Line(before + text, [sentence], None))
+    return sentence
+
+
+def names_command(text: str, command: str) -> bool:
+    """Whether a cell or a pill can stand for a command, which is worded as in a report."""
+    kind, *operands = command.split() or [""]
+    if kind == "put":
+        key, value = operands[0], operands[-1]
+        names = [f"{key}={value}", f"put {key}", key]
+    elif kind == "change":
+        # A report has a change in the notation of scripts, so only its kind is compared.
+        return re.match(r"[-+]|C-|[a-z]+ n\d|.*…", text) is not None
+    else:
+        names = {"no-op": ["noop"], "compact-log": ["compact", "gc"]}.get(kind, [command])
+    if text.endswith("…"):
+        return any(name.startswith(text.removesuffix("…")) for name in names)
+    return text in names
 
 
 def pattern_of(variant: str, values: dict[str, str]) -> re.Pattern[str]:

@@ -139,11 +139,65 @@ def count_in_joint_consensus(player: Player) -> None:
     player.picture()
 
 
-def count_a_wiped_copy(player: Player) -> None:
-    _do(player, "cluster nodes=5 seed=1 ordered=on", "campaign n1", "run 40ms")
-    player.partition({1, 2})
-    _do(player, "propose n1 put k1 1", "run 20ms", "crash n2", "wipe n2", "restart n2")
+def contest_an_election(player: Player) -> None:
+    """Four candidates leave a narrow table only the shortest forms of its cells."""
+    _do(player, "cluster nodes=5 seed=1 ordered=on rules=tinykv", "campaign n1", "run 40ms")
+    player.propose(1)
+    _do(player, "run 40ms", "crash n1")
+    _do(player, *(f"campaign n{id}" for id in (2, 3, 4, 5)), "run 8ms")
     player.picture()
+
+
+def win_despite_a_refusal(player: Player) -> None:
+    """n3 lacks entry 2, so n1 refuses it its vote. Then n2 is elected."""
+    _elect(player)
+    player.isolate(3)
+    _do(player, "propose n1 put k1 1", "run 40ms")
+    player.heal()
+    _do(player, "campaign n3", "run until n1.term == 2", "run 3ms")
+    player.picture()
+    _do(player, "run 20ms", "campaign n2")
+    player.picture()
+    _do(player, "run until n3.term == 3")
+    player.picture()
+    _do(player, "run until leader")
+    player.picture()
+
+
+def obstruct_the_followers(player: Player) -> None:
+    _do(player, "cluster nodes=5 seed=1 ordered=on", "campaign n1", "run 40ms")
+    for link in ((1, 2), (1, 3), (3, 1), (4, 5)):
+        player.cut(*link)
+    player.freeze(5)
+    player.picture()
+    player.fill_disk(4)
+    _do(player, "propose n1 put k1 1", "run 20ms")
+    player.picture()
+
+
+def replicate_a_burst(player: Player) -> None:
+    """The log outgrows a narrow table, and then n3 needs a snapshot of several chunks."""
+    _elect(player, "default chunk=16B gc-limit=40")
+    player.do("crash n3")
+    player.propose(1, 12)
+    player.do("run 8ms")
+    player.picture()
+    _do(player, "run 60ms", "compact n1 9", "restart n3", "run until transfers == 1", "run 5ms")
+    player.picture()
+
+
+def draw_a_repair(player: Player) -> None:
+    """n1 is a stale leader when n3, which has a longer log, starts to lead."""
+    _elect(player, "paper")
+    player.isolate(1)
+    player.propose(1)
+    _do(player, "campaign n2", "run 40ms")
+    player.propose(2, 3)
+    _do(player, "run 40ms", "campaign n3", "run 40ms")
+    player.heal()
+    for _ in range(4):
+        player.do("run 10ms")
+        player.picture()
 
 
 def pass_a_pre_vote(player: Player) -> None:
@@ -410,14 +464,20 @@ SCENES = {
     align_the_timers: {"why.nobodyLeadsTimersTie"},
     overwrite_a_key: {"disk.inMemory", "grid.keys", "disk.differs"},
     count_in_a_partition: {
-        *("tally.share", "tally.needs", "tally.won", "tally.ended", "tally.cannotWin"),
-        *("tally.committed", "tally.committedUpTo", "tally.unaware", "wire.holds"),
+        *("tally.has", "tally.needs", "tally.elected", "tally.hopeless", "tally.stuck"),
+        *("tally.committed", "tally.unaware", "rows.doomed"),
         *("band.majority", "band.noMajority", "band.tooFewRunning", "card.forgottenCommit"),
     },
     count_an_entry_of_an_older_term: {"tally.olderTerm"},
     count_an_entry_that_an_earlier_leader_committed: {"tally.olderTermUnproven"},
-    count_in_joint_consensus: {"tally.joint", "tally.needsBoth", "band.oldOnly", "band.newOnly"},
-    count_a_wiped_copy: {"wire.counted"},
+    count_in_joint_consensus: {"tally.needsHalves", "band.oldOnly", "band.newOnly"},
+    contest_an_election: {"ballot.down", "ballot.isAsked", "ballot.traveling"},
+    win_despite_a_refusal: {"ballot.logBehind", "ballot.notSent", "ballot.counted"},
+    obstruct_the_followers: {
+        *("rows.nothingFrom", "rows.noLink", "rows.nothingTo", "rows.idle", "rows.diskFull"),
+    },
+    replicate_a_burst: {"grid.chunks", "snapshot.label.from"},
+    draw_a_repair: {"wire.progress", "probe.missing"},
     pass_a_pre_vote: {"tally.passed"},
     crash_with_many_batches: {"disk.inMemory", "disk.batches", "disk.moreBatches"},
     omit_the_commit_index: {"disk.noChange"},

@@ -1,25 +1,23 @@
 """Judges the labels that appear only in a small frame, in a side view, or inside a longer label."""
 
-import re
 from collections.abc import Iterator
 
-from . import predicates
 from .catalog import Catalog
+from .findings import verdict
 from .labels import LabelReader
 from .node_table import read_table
-from .pictures import texts_beside_log
 from .program import Program
 from .report import Statement
 from .session import Session
 from .truth import Truth
 
-ROW_KEYS = re.compile(
+ROW_KEYS = (
     r"grid\.(compacted|truncatedRange|undeleted|ticksLeft)"
     r"|snapshot\.label\.(startedOver|ignored|notMember)"
 )
 VIEW_KEYS = {
-    "snapshots": re.compile(r"chart\.noSnapshot"),
-    "disk": re.compile(r"disk\.(inMemory|differs|batches|moreBatches)|grid\.keys"),
+    "snapshots": r"chart\.noSnapshot",
+    "disk": r"disk\.(inMemory|differs|batches|moreBatches)|grid\.keys",
 }
 
 
@@ -37,15 +35,11 @@ def judge(
         # A view wraps its sentences.
         blocks = [(selected, " ".join(frame.split()))] if view else _node_texts(frame)
         for id, block in blocks:
-            for sentence in reader.search(block, id, truth.now):
-                text = sentence.line.text
-                statement = Statement(sentence.key, session, truth.now, question, text)
-                yield statement, predicates.judge(sentence, truth)
+            for label in reader.search(block, id, truth.now):
+                key, text, is_true = verdict("frame", label, truth)
+                yield Statement(key, session, truth.now, question, text), is_true
 
 
 def _node_texts(frame: str) -> list[tuple[int, str]]:
-    return [
-        (row.id, "  ".join(row.compacted + texts_beside_log(row, side)))
-        for side in read_table(frame).sides
-        for row in side.rows
-    ]
+    rows = read_table(frame).rows
+    return [(row.id, "  ".join(row.compacted + row.snapshot + row.notes)) for row in rows]

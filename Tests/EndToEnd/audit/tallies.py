@@ -1,4 +1,4 @@
-"""Finds the templates in the tallies and the partition bands of a picture.
+"""Finds the templates in a picture's tallies.
 
 Each sentence gets a line that says what it is about, as the lines of linear mode do.
 """
@@ -7,88 +7,121 @@ import re
 from collections.abc import Iterator
 
 from .catalog import Catalog
-from .cluster import Moment
+from .cluster import Node, Record, majority_of
+from .findings import Comparison, Finding, Label
 from .labels import LabelReader
-from .node_table import Campaign, NodeRow, Phrase, Side, phrases
-from .sentence import Sentence
+from .predicates.tallies import Count
+from .truth import Truth
 
+# On a web page: what is counted, how far that is, and what it amounts to.
 BOXES = re.compile(r"[■□]+(?:\+[■□]+)?")
-# What is counted, how far that is, and what it amounts to.
-TALLY = re.compile(
-    rf"(?:(?P<boxes>{BOXES.pattern}) )?(?P<entry>(?:entry |#)\d+: )?"
+PAGE_TALLY = re.compile(
+    rf"(?:(?P<boxes>{BOXES.pattern}) )?"
     r"(?P<share>old .*? new \d+(?: of |/)\d+|\d+(?: of |/)\d+(?:\+\d+/\d+)?)(?: (?:pre-)?votes)?"
     r"(?:, (?P<verdict>.*))?"
+)
+# In the table of nodes: marks or numbers for each half, the subject, and the verdict.
+TALLY = re.compile(
+    r"(?:(?P<marks>[●○][●○│+]*)|(?P<share>\d+/\d+(?:\+\d+/\d+)?))"
+    r"(?: (?:(?:entry |#)(?P<index>\d+)|(?P<votes>(?:pre-)?votes)))?(?::? (?P<verdict>.+))?"
+)
+PAGE_VERDICTS = r"tally\.(needs|needsBoth|majority|won|passed|ended|cannotWin|committed)"
+VERDICTS = (
+    r"tally\.(has|needs|needsHalves|hasMajority|elected|passed|ended|hopeless|committed|stuck)"
 )
 
 
 class TallyReader:
     def __init__(self, catalog: Catalog) -> None:
-        def reader(keys: str) -> LabelReader:
-            return LabelReader(catalog, re.compile(keys))
+        self.shares = LabelReader(catalog, r"tally\.(share|joint)")
+        self.page_verdicts = LabelReader(catalog, PAGE_VERDICTS)
+        self.verdicts = LabelReader(catalog, VERDICTS)
 
-        self.shares = reader(r"tally\.(share|joint)")
-        self.verdicts = reader(
-            r"tally\.(needs|needsBoth|majority|won|passed|ended|cannotWin|committed)"
-        )
-        self.notes = reader(
-            r"tally\.(committedUpTo|unaware|olderTerm|olderTermUnproven)|wire\.(holds|counted)"
-        )
-        self.headings = reader(r"card\.forgottenCommit")
-        self.sides = reader(r"band\.(majority|noMajority|tooFewRunning|oldOnly|newOnly)")
+    @staticmethod
+    def is_tally(text: str) -> bool:
+        return TALLY.fullmatch(text) is not None
 
-    def read_tally(self, text: str, id: int, moment: Moment, about: str) -> list[Sentence | None]:
-        """The share and the verdict of a whole tally, with None for a part that has no template."""
-        tally = TALLY.fullmatch(text)
+    def is_verdict(self, text: str) -> bool:
+        return self.verdicts.knows(text)
+
+    def of_note(self, lines: list[str], node: Node, truth: Truth) -> Iterator[Finding]:
+        """A candidate's note counts its votes, and a leader's the acknowledgments of an entry."""
+        tally = TALLY.fullmatch(lines[0])
+        counts_votes = bool(tally["votes"]) or not (tally["index"] or node.is_leader)
+        yield Comparison(
+            "tally-owner", True, node.is_campaigning if counts_votes else node.is_leader, node.id
+        )
+        if counts_votes and node.is_campaigning:
+            yield from self.of_campaign(lines, truth.latest("roleChanged", node=node.id), truth)
+        elif not counts_votes and node.is_leader:
+            index = int(tally["index"] or _awaited_index(node))
+            counted = node.acknowledgments(index)
+            count = Count(counted, node.configuration)
+            yield from _marks(tally, "acknowledgments", count, node.id)
+            yield from self._words(lines, count, node.id, f"entry {index}: ", truth)
+
+    def of_campaign(self, lines: list[str], start: Record, truth: Truth) -> Iterator[Finding]:
+        id = start["node"]
+        tally = TALLY.fullmatch(lines[0])
         if tally is None:
-            return [None]
-        before = about + text[: tally.start("share")]
-        sentences = [self.shares.read(tally["share"], id, moment, before)]
+            yield Label(lines[0], [])
+            return
+        count = Count(truth.grants(start), truth.history.configuration_at(start))
+        yield from _marks(tally, "votes", count, id)
+        yield from self._words(lines, count, id, heading_of(start), truth)
+
+    def of_page(self, text: str, id: int, about: str, truth: Truth) -> Iterator[Finding]:
+        tally = PAGE_TALLY.fullmatch(text)
+        yield Comparison("ballot", tally is not None, True, id)
+        if tally is None:
+            return
+        yield self.shares.label(tally["share"], id, truth.now, about)
         if verdict := tally["verdict"]:
-            before = about + text[: tally.start("verdict")]
-            sentences.append(self.verdicts.read(verdict, id, moment, before))
+            yield self.page_verdicts.label(verdict, id, truth.now, about)
             if needs := verdict.partition(": it ")[2]:
-                sentences.append(self.verdicts.read(needs, id, moment, before))
-        return sentences
+                yield self.page_verdicts.label(needs, id, truth.now, about)
+        if tally["boxes"]:
+            halves = tally["boxes"].split("+")
+            boxes = [size for half in halves for size in (half.count("■"), len(half))]
+            yield Comparison("boxes", boxes, list(map(int, re.findall(r"\d+", tally["share"]))), id)
 
-    def tallies(self, row: NodeRow, moment: Moment) -> Iterator[Phrase]:
-        """The tallies beside a node's log, each in one piece. A verdict may stand below its share."""
-        shares = [phrase for phrase in row.phrases if TALLY.fullmatch(phrase.text)]
-        verdicts = [each for each in row.phrases if self.verdicts.read(each.text, row.id, moment)]
-        for share in sorted(shares, key=lambda phrase: -phrase.column):
-            verdict = next((each for each in verdicts if each.column >= share.column), None)
-            if verdict and not TALLY.fullmatch(share.text)["verdict"]:
-                verdicts.remove(verdict)
-                yield Phrase(f"{share.text}, {verdict.text}", share.column)
+    def _words(
+        self, lines: list[str], count: Count, id: int, about: str, truth: Truth
+    ) -> Iterator[Finding]:
+        tally = TALLY.fullmatch(lines[0])
+        if tally["share"]:
+            yield self.shares.label(tally["share"], id, truth.now, about)
+        for verdict in filter(None, [tally["verdict"], *lines[1:]]):
+            label = self.verdicts.label(verdict, id, truth.now, about)
+            # No session reaches this verdict, and a predicate must be judged in some session.
+            if any(sentence.key == "tally.hasMajority" for sentence in label.readings):
+                yield Comparison("has-majority", True, count.is_quorum, id)
             else:
-                yield share
-
-    def read_note(self, text: str, id: int, moment: Moment) -> Sentence | None:
-        return self.notes.read(text.removeprefix("■ "), id, moment)
-
-    def read_heading(self, side: Side, moment: Moment) -> Iterator[Sentence]:
-        for phrase in phrases(side.title):
-            if sentence := self.headings.read(phrase.text, side.rows[0].id, moment):
-                yield sentence
-
-    def read_side(self, text: str, side: Side, moment: Moment) -> Sentence | None:
-        nodes = " ".join(row.name for row in side.rows)
-        return self.sides.read(text, side.rows[0].id, moment, f"{nodes}: ")
+                yield label
 
 
-def campaign_above(tally: Phrase, side: Side) -> Campaign | None:
-    """A tally is at the left end of its campaign's columns, and the title is further right."""
-    return next((campaign for campaign in side.campaigns if campaign.end > tally.column), None)
+def _marks(tally: re.Match[str], name: str, count: Count, id: int) -> Iterator[Comparison]:
+    if not tally["marks"]:
+        return
+    halves = []
+    for voters in reversed(count.configuration.halves):
+        marks = "●" * len(voters & count.nodes) + "○" * len(voters - count.nodes)
+        majority = majority_of(voters)
+        halves.append(f"{marks[:majority]}│{marks[majority:]}".removesuffix("│"))
+    yield Comparison(f"marks-of-{name}", tally["marks"], "+".join(halves), id)
+
+
+def _awaited_index(leader: Node) -> int:
+    """What a tally without an index is about: the first entry that a count can commit (§5.4.2)."""
+    own = (entry.index for entry in leader.log if entry.term == leader.term)
+    return min((index for index in own if index > leader.commit), default=leader.last.index)
+
+
+def heading_of(start: Record) -> str:
+    is_pre_vote = start["to"] == "precandidate"
+    return campaign_heading(start["node"], start["term"] + is_pre_vote, is_pre_vote)
 
 
 def campaign_heading(id: int, term: int, is_pre_vote: bool) -> str:
     """The start of a campaign's line in linear mode."""
     return f"Campaign: term {term}, {'would ' if is_pre_vote else ''}vote for n{id}? "
-
-
-def boxes_and_numbers(text: str) -> tuple[list[int], list[int]] | None:
-    """What a tally's boxes count, and what its numbers say; None if it has no boxes."""
-    tally = TALLY.fullmatch(text)
-    if not (tally and tally["boxes"]):
-        return None
-    boxes = [size for half in tally["boxes"].split("+") for size in (half.count("■"), len(half))]
-    return boxes, [int(digits) for digits in re.findall(r"\d+", tally["share"])]

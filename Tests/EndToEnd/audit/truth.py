@@ -2,7 +2,7 @@
 
 from functools import cached_property
 
-from .cluster import Configuration, Data, Entry, Moment, Node, Record, Share, Tally, matching
+from .cluster import Configuration, Data, Entry, Link, Moment, Node, Record, Share, Tally, matching
 from .history import History
 
 # These events restart, stop or delay their node's election timer.
@@ -130,6 +130,15 @@ class Truth:
         halves = self.nodes[id].configuration.halves
         return [Share.of(has, half) for (has, _), half in zip(self.vote_tally(id), halves)]
 
+    # Messages
+
+    def in_flight_on(self, link: Link) -> list[Record]:
+        sender, receiver = link
+        # The field `from` of a TransferLeader message names the next leader, not the sender.
+        transfers = {sent["m"] for sent in self.past("sent", type="MsgTransferLeader", node=sender)}
+        arriving = self.now.in_flight(to=receiver)
+        return [each for each in arriving if each["from"] == sender or each["m"] in transfers]
+
     # Timers
 
     @cached_property
@@ -199,6 +208,9 @@ class Truth:
 
     def conflicts_with_leader(self, entry: Entry) -> bool:
         return self.leader is not None and self.excludes(self.leader.last, entry)
+
+    def is_conflicting(self, entry: Entry) -> bool:
+        return self.is_lost(entry) or self.conflicts_with_leader(entry)
 
     def has_sent(self, id: int, entry: Entry) -> bool:
         """Whether a leader's own entry is in flight, or is in another log."""

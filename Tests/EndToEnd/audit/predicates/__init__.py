@@ -22,6 +22,7 @@ from . import (  # noqa: F401
     membership,
     messages,
     nodes,
+    notes,
     playback,
     reads,
     ready,

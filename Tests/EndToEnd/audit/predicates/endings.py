@@ -98,6 +98,10 @@ def is_a_direct_request(s: Sentence, truth: Truth) -> bool:
 
 @claim("ending.noReply", "ending.label.unknown")
 def has_no_reply(s: Sentence, truth: Truth) -> bool:
+    # The label's short forms say only that the outcome is unknown, as it is after a stale command.
+    is_short_label = s.key == "ending.label.unknown" and "no reply" not in s.text
+    if is_short_label and is_a_stale_command(s, truth):
+        return True
     return any(request.has_no_reply for request in _meant(s, truth))
 
 

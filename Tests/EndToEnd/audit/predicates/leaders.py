@@ -48,7 +48,7 @@ def no_current_leader(s: Sentence, truth: Truth) -> bool:
     "rows.contradicts",
 )
 def is_the_leader(s: Sentence, truth: Truth) -> bool:
-    return truth.is_current_leader(s["leader"])
+    return "leader" not in s or truth.is_current_leader(s["leader"])
 
 
 @claim("headline.news.leads", "why.leadsTerm")

@@ -3,7 +3,7 @@
 import re
 from typing import NamedTuple
 
-from ..cluster import Configuration, Node, majority_of
+from ..cluster import Configuration, majority_of
 from ..sentence import Sentence, node_ids
 from ..truth import Truth
 from .ballots import Ballot
@@ -48,22 +48,28 @@ def has_these_shares(s: Sentence, truth: Truth) -> bool:
     return _count(s, truth).shares == [(s["new"], s["newVoters"]), (s["old"], s["oldVoters"])]
 
 
-@claim("tally.needs")
+@claim("tally.has")
+def has_this_count(s: Sentence, truth: Truth) -> bool:
+    return [counted for counted, _ in _count(s, truth).shares] == [s["counted"]]
+
+
+@claim("tally.needs", "tally.has")
 def needs_this_majority(s: Sentence, truth: Truth) -> bool:
     return _count(s, truth).configuration.majorities == [s["needed"]]
 
 
-@claim("tally.needsBoth")
+@claim("tally.needsBoth", "tally.needsHalves")
 def needs_these_majorities(s: Sentence, truth: Truth) -> bool:
     return _count(s, truth).configuration.majorities == [s["new"], s["old"]]
 
 
-@claim("tally.needs", "tally.needsBoth", "tally.ended", "tally.cannotWin")
+@claim("tally.needs", "tally.needsBoth", "tally.has", "tally.needsHalves")
+@claim("tally.ended", "tally.cannotWin", "tally.hopeless", "tally.stuck")
 def lacks_a_quorum(s: Sentence, truth: Truth) -> bool:
     return not _count(s, truth).is_quorum
 
 
-@claim("tally.won", "tally.passed", "tally.committed")
+@claim("tally.won", "tally.elected", "tally.passed", "tally.committed")
 def has_a_quorum(s: Sentence, truth: Truth) -> bool:
     return _count(s, truth).is_quorum
 
@@ -71,7 +77,7 @@ def has_a_quorum(s: Sentence, truth: Truth) -> bool:
 # A campaign's result
 
 
-@claim("tally.won")
+@claim("tally.won", "tally.elected")
 def has_won_its_term(s: Sentence, truth: Truth) -> bool:
     ballot = Ballot(s, truth)
     return not ballot.is_pre_vote and truth.winners.get(ballot.term) == ballot.candidate
@@ -88,7 +94,7 @@ def has_ended(s: Sentence, truth: Truth) -> bool:
     return any(ballot.events(kind, node=ballot.candidate) for kind in ("roleChanged", "crashed"))
 
 
-@claim("tally.cannotWin")
+@claim("tally.cannotWin", "tally.hopeless")
 def cannot_win(s: Sentence, truth: Truth) -> bool:
     ballot = Ballot(s, truth)
     hindsight = Truth(truth.history, truth.history.session.moments[-1])
@@ -104,10 +110,26 @@ def has_committed_the_entry(s: Sentence, truth: Truth) -> bool:
     return entry is not None and int(entry[1]) <= truth.nodes[s.subject].commit
 
 
-@claim("tally.committedUpTo")
-def has_this_commit_index(s: Sentence, truth: Truth) -> bool:
+@claim("tally.stuck")
+def cannot_commit(s: Sentence, truth: Truth) -> bool:
+    """The entry is superseded, or the voters that have acknowledged it or still can are too few."""
+    named = ENTRY.search(s.line.text)
     leader = truth.nodes[s.subject]
-    return leader.is_leader and leader.commit == s["index"]
+    entry = named and truth.entry_at(leader.id, int(named[1]))
+    if entry is None or entry.index <= leader.commit:
+        return False
+    now = truth.now
+    replies = now.in_flight(type="MsgAppResp", to=leader.id, term=leader.term, reject=False)
+    replying = {reply["from"] for reply in replies if reply["index"] >= entry.index}
+    appends = now.in_flight(type="MsgApp", from_=leader.id)
+    receiving = {
+        sent["to"] for sent in appends if list(entry) in (each[:2] for each in sent["entries"])
+    }
+    # A node that has the entry only in memory has yet to acknowledge it.
+    writing = {id for id in now.running if truth.has_only_in_memory(id, entry)}
+    answering = {id for id in (receiving | writing) & now.running if not now.is_cut(id, leader.id)}
+    possible = leader.acknowledgments(entry.index) | now.reachable(leader.id) | replying | answering
+    return truth.is_lost(entry) or not leader.configuration.is_quorum(possible | {leader.id})
 
 
 @claim("tally.unaware")
@@ -123,20 +145,6 @@ def cannot_commit_by_counting(s: Sentence, truth: Truth) -> bool:
     if entry is None or ("term" in s and s["term"] != entry.term):
         return False
     return leader.is_leader and entry.term < leader.term and entry.index > leader.commit
-
-
-@claim("wire.holds")
-def has_the_leaders_entry(s: Sentence, truth: Truth) -> bool:
-    def is_counted_by(leader: Node) -> bool:
-        entry = truth.entry_at(leader.id, s["index"])
-        return s.subject in leader.acknowledgments(s["index"]) and truth.has(s.subject, entry)
-
-    return any(map(is_counted_by, truth.now.leaders))
-
-
-@claim("wire.counted")
-def is_counted_by_a_leader(s: Sentence, truth: Truth) -> bool:
-    return any(s.subject in leader.acknowledgments(s["index"]) for leader in truth.now.leaders)
 
 
 @claim("card.forgottenCommit")
