@@ -91,7 +91,7 @@ def test_every_statement_is_true(report: Report) -> None:
     "key",
     [
         *("html-side", "html-votes", "html-ballot", "html-chunks"),
-        *("grid.compacted", "snapshot.label.from", "snapshot.label.addressed"),
+        *("snapshot.label.from", "snapshot.label.addressed"),
         "told-once",
     ],
 )

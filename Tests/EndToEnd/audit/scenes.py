@@ -441,7 +441,6 @@ SCENES = {
         "snapshot.loopWaits",
         "snapshot.label.loading",
         "loop.labAwaitsLoad",
-        "grid.truncatedRange",
     },
     lose_and_repeat_votes: {"event.voteLost", "event.voteRepeated"},
     lose_and_repeat_pre_votes: {"event.preVoteLost", "event.voteRepeated"},

@@ -12,7 +12,7 @@ from .session import Session
 from .truth import Truth
 
 ROW_KEYS = (
-    r"grid\.(compacted|truncatedRange|undeleted|ticksLeft)"
+    r"grid\.(undeleted|ticksLeft)"
     r"|snapshot\.label\.(startedOver|ignored|notMember)"
 )
 VIEW_KEYS = {

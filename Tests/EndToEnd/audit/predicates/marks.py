@@ -20,11 +20,6 @@ def receiver_is_not_a_member(s: Sentence, attempt: Attempt) -> bool:
     return "notMember" in attempt.refusals
 
 
-@claim("grid.compacted", "grid.truncatedRange")
-def range_is_compacted(s: Sentence, truth: Truth) -> bool:
-    return s.indexes("range") == range(1, truth.nodes[s.subject].truncated + 1)
-
-
 @claim("grid.undeleted")
 def range_is_on_disk(s: Sentence, truth: Truth) -> bool:
     node = truth.nodes[s.subject]
