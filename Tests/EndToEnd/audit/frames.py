@@ -20,7 +20,7 @@ MAJORITY = re.compile(r"(?:majorities|joint consensus): (\d+ of \d+ old[^·\n]*)
 ROLES = {
     "leader": r"(stale )?(LEADER|leader|LDR)|stale",
     "candidate": r"candidate",
-    "precandidate": r"pre-vote|pre-candidate",
+    "precandidate": r"pre-vote|pre-candidate|pre-cand\.",
     "follower": r"follower|follows n\d|learner|new|removed|(voter, )?(joining|leaving)",
     "down": r"crashed",
 }

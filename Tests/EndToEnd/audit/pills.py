@@ -27,7 +27,7 @@ NAMES = {
     r"snapshot|InstallSnapshot|MsgSnapshot|SnapshotChunk": "MsgSnap",
     r"InstallSnapshot reply": "MsgSnap",
     r"TimeoutNow|time out": "MsgTimeoutNow",
-    r"proposal|command|MsgPropose": "MsgProp",
+    r"[Pp]roposal|command|MsgPropose": "MsgProp",
     r"transfer|TransferLeader": "MsgTransferLeader",
     r"ReadIndex|read": "MsgReadIndex MsgReadIndexResp",
     r"ReadIndex reply": "MsgReadIndexResp",
@@ -40,9 +40,17 @@ class Traffic(NamedTuple):
     link: Link
     messages: list[Record]
     truth: Truth
+    # Whether the pill says that its message is held.
+    is_held: bool
 
     def of(self, *types: str, **fields: object) -> list[Record]:
         return [each for each in matching(self.messages, **fields) if each["type"] in types]
+
+    @property
+    def is_split(self) -> bool:
+        """A pill leaves out what waits at a frozen node, and a held message has its own."""
+        _, receiver = self.link
+        return self.is_held or receiver in self.truth.now.frozen
 
     @property
     def entries_by_term(self) -> list[set[int]]:
@@ -108,7 +116,8 @@ def _links(pill: Pill, id: int, others: list[int]) -> list[Link]:
 
 def _pill(pill: Pill, id: int, links: list[Link], truth: Truth) -> Comparison:
     text = re.sub(r", held$", "", pill.text)
-    traffics = [Traffic(link, truth.in_flight_on(link), truth) for link in links]
+    is_held = text != pill.text
+    traffics = [Traffic(link, truth.in_flight_on(link), truth, is_held) for link in links]
     if bundle := BUNDLE.fullmatch(text):
         text = bundle["label"]
         traffics = [each for each in traffics if len(each.messages) >= int(bundle["count"])]
@@ -180,12 +189,14 @@ def carries_this_many_entries(pill: re.Match[str], traffic: Traffic) -> object:
 
 @means("chunks", r"(?:chunks? |#)([\d–]+)")
 def carries_these_chunks(pill: re.Match[str], traffic: Traffic) -> object:
-    return set(bounds(pill[1])) == set(traffic.chunks)
+    shown = set(bounds(pill[1]))
+    return shown <= set(traffic.chunks) if traffic.is_split else shown == set(traffic.chunks)
 
 
 @means("chunks", r"(\d+) chunks|×(\d+)")
 def carries_this_many_chunks(pill: re.Match[str], traffic: Traffic) -> object:
-    return int(pill[1] or pill[2]) == len(traffic.chunks)
+    shown = int(pill[1] or pill[2])
+    return shown <= len(traffic.chunks) if traffic.is_split else shown == len(traffic.chunks)
 
 
 @means("commit", r"commit(?: (\d+))?")

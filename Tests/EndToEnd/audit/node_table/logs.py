@@ -10,7 +10,7 @@ RULER_LABEL = re.compile(r"(?<![\w–])\d+(?:–\d+)?(?![\w–])")
 FULL_CELL = re.compile(
     r" ?(?P<side>[▐│╎╭\[(])[ ─╌]*(?:term |t)?(?P<term>[\d?]+)(?P<mark>!)?"
     # The parentheses of a command are not those of a cell.
-    rf"(?P<command>(?:\([^()]*\)|[^{DRAWING}\])])*?)"
+    rf"(?P<command>(?:\([^()]*\)|[^{DRAWING}\[\])])*?)"
     r"[ ─╌]*[▌│╎╮\])]"
 )
 # A narrow cell or a fold. On a single line, a fold says how many entries it has.
@@ -23,6 +23,8 @@ BARE_CELL = re.compile(
 # What a note can start with, and a cell without a lower edge can't.
 COUNTED_WORDS = re.compile(r" +[\d–]+ (?!t[\d?])[a-z]")
 LOWER_EDGE = re.compile(r"[▀▘─╌↑?!]")
+# The lower edge of a narrow cell that is wider than its term.
+WIDER_EDGES = ("▀▀▀", "───", "╌╌╌", "──!", "╌╌!")
 # A "?" stands for entries that a node has not reported.
 UNKNOWN_ENTRIES = re.compile(r" +\?+")
 COMPACTED_RANGE = re.compile(r"[░▐│]? *(?P<range>1|1?–\d+)(?: (?:compacted|truncated))?(?![\d–×])")
@@ -164,7 +166,7 @@ def _bare_cell(band: Band, x: int, ruler: str) -> tuple[Cell, int] | None:
     is_note = not has_edge if band.base else COUNTED_WORDS.match(band.text[0], x)
     if is_note or not is_adjacent:
         return None
-    if not teeth and band.base[start : end + 1] in ("▀▀▀", "───", "╌╌╌"):
+    if not teeth and band.base[start : end + 1] in WIDER_EDGES:
         end += band.text[0][end] == " " and band.base[end + 1] != band.base[end]
     caption = words_of(band.text[1][start:end]) if band.is_tall else ""
     index = _index_above(ruler, start - 1, end)

@@ -12,7 +12,8 @@ from .wires import Wire, read_wire
 
 ROLE = (
     r"(?:frozen |‖)?(?:follows n\d+|stale(?: LEADER| leader| LDR)?|LEADER|leader|follower|candidate"
-    r"|pre-vote|pre-candidate|learner|(?:voter, )?(?:joining|leaving)|new|removed|crashed|unknown|\?)"
+    r"|pre-vote|pre-candidate|pre-cand\.|learner|(?:voter, )?(?:joining|leaving)|new|removed"
+    r"|crashed|unknown|\?)"
 )
 FROZEN = r"(?: +(?P<frozen>frozen))?"
 TIMER = r"(?: +[\d.]+ ?(?:ms|s|ticks?))?"

@@ -11,7 +11,7 @@ from .text import Band, bounds
 
 TITLE = re.compile(
     r"(?P<kind>pre-votes for |votes for |for )?\bn(?P<candidate>\d+)"
-    r"(?:, (?:term |t)(?P<terms>[\d–]+)|(?P<pre> pre(?:-vote)?)\b)?"
+    r"(?:, (?:term |t)(?P<terms>[\d–]+)|(?P<pre> pre(?:-vote)?)(?![\w-]))?"
 )
 # A row without ballots has its note in their place, and that may happen to look centered.
 OWN_CELL = re.compile(r"(?:[●○]|\d+\+?/\d)(?!.*(?:entry|#|commit))")
