@@ -6,7 +6,7 @@ import TerminalUI
 /// Shares the columns to the right of the cards among the logs, the vote table and the notes.
 ///
 /// The notes have a slot of their own. The vote table takes that slot, and as much of the logs'
-/// room as it needs, but never that of the compacted ranges and the last entries. If the window is
+/// room as it needs, but the compacted ranges and the last entries keep theirs. If the window is
 /// wide enough for both, the notes follow the table.
 struct RightSlots {
     let axis: LogAxis?
@@ -71,7 +71,7 @@ struct RightSlots {
         note = span(sharesNoteSlot ? votesStart : max(noteStart, end + 1), rest.upperBound)
     }
 
-    /// The column at which the logs' room ends for now. A page has its own rule for that.
+    /// The first of the notes' steps that leaves the logs enough room. A page has no steps.
     private static func stop(after needed: Int, in room: Range<Int>, _ scene: Scene) -> Int {
         guard !scene.isFocused else { return room.lowerBound }
         let steps: Int = (min(needed, room.count) + noteStep - 1) / noteStep

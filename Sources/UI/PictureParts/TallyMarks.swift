@@ -11,7 +11,7 @@ package struct TallyMarks {
     /// More marks than this can't be counted at a glance.
     private static let mostVoters = 9
 
-    /// - Parameter color: that of the leader or candidate.
+    /// - Parameter color: the leader's or candidate's color.
     package init(_ tally: SceneTally, color: Ink, _ glyphs: Glyphs) {
         self.tally = tally
         self.color = color

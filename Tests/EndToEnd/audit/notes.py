@@ -30,7 +30,7 @@ NOTE_KEYS = "|".join(
 PREFIX = re.compile(r"n\d+: (?=[Mm]atch)|(?:entry )?\d+: (?=missing|match|t\d|not t)")
 # The question of the consistency check, where it has no room below the log.
 QUESTION = re.compile(r"(?:entry )?\d+: t\d+\?")
-# A sender's note goes on with the snapshot's data.
+# A sender's note continues with the snapshot's data.
 SNAPSHOT_DATA = re.compile(r"(?<=for n\d): .*|(?<=and n\d): .*")
 # A reply may come with its command, and without its client.
 REPLY_NOTE = re.compile(

@@ -21,7 +21,7 @@ BALLOT_KEYS = (
     rf"rows\.(yes|no)|ballot\.({ANSWERS}|{REASONS}|{COMPARISONS}|{REQUESTS}|{REPLIES}|{LOSSES})"
 )
 COUNTED_MARK = "●"
-# What stands in a cell that has no room for "not asked".
+# What a cell shows if it has no room for "not asked".
 DASH = "–"
 
 

@@ -1,11 +1,11 @@
-@testable import NodeTable
-@testable import PictureParts
-import RaftSim
 import Narrators
+import RaftSim
 import TerminalUI
 import TestSupport
 import Testing
 
+@testable import NodeTable
+@testable import PictureParts
 @testable import Visualizer
 
 @Suite("Mouse, cursor and prompt")

@@ -1,4 +1,3 @@
-@testable import SideViews
 import Narrators
 import RaftSim
 import TerminalUI
@@ -8,6 +7,7 @@ import Testing
 @testable import NodeTable
 @testable import PictureParts
 @testable import Scenes
+@testable import SideViews
 @testable import Visualizer
 
 @Suite("The picture of a compaction and a snapshot")

@@ -1,9 +1,9 @@
-@testable import SideViews
 import Narrators
 import RaftSim
 import TerminalUI
 import Testing
 
+@testable import SideViews
 @testable import Visualizer
 
 @Suite("Figure 2 on the screen")

@@ -101,7 +101,7 @@ struct NodeCard: Localizing {
         // A frozen node's timer stands still, so the word can have its place.
         let frozen = Phrase(say("nodes.frozen"), look.role(.rolePaused))
         let state: Phrase = hasFreeze ? timerDigits : frozen
-        // The timers stand below each other, so that they can be compared.
+        // The timers line up in one column, so that they can be compared.
         let indent: Int = max(role.width(glyphs), CardColumns.usualRole) + 1
         let afterRole: Range<Int> = upperRoom.dropFirst(indent)
         let isAbove: Bool = hasIndexColumn && state.width(glyphs) <= afterRole.count

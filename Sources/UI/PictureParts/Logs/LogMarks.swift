@@ -84,7 +84,8 @@ package struct LogMarks {
         guard let (dropped, formerLog) = node.dropped else { return }
         for column in axis.columns where column.isCell && dropped.overlaps(column.indices) {
             let entry: Entry = formerLog[column.indices.lowerBound]
-            let (cross, term) = (canvas.glyphs.times, "t\(entry.term)")
+            let cross = canvas.glyphs.times
+            let term: String = "t\(entry.term)"
             let forms: [String] = [
                 "\(cross)\(term) \(CommandFormatter(scene.l10n).cell(entry))", "\(cross)\(term)",
                 "\(cross)",

@@ -160,7 +160,8 @@ package struct Packet {
             entries = (front, entry.term)
         }
         // Messages that were sent again overlap.
-        var (number, covered) = (0, first - 1)
+        var number: Int = 0
+        var covered: LogIndex = first - 1
         for run in runs.sorted(by: { $0.lowerBound < $1.lowerBound }) {
             number += max(0, run.upperBound - max(covered, run.lowerBound - 1))
             covered = max(covered, run.upperBound)

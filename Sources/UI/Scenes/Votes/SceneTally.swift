@@ -30,7 +30,7 @@ package struct SceneTally {
     }
 
     package let subject: Subject
-    /// A joint configuration has two, that of the old voters first.
+    /// A joint configuration has two, and the old voters come first.
     package let shares: [Share]
     package let verdict: Verdict
     /// Whether more may have been counted than a log shows.
@@ -103,7 +103,8 @@ package struct SceneTally {
     private static func awaitedIndex(of leader: NodeState, named: ClosedRange<LogIndex>?)
         -> LogIndex?
     {
-        let (commit, last) = (leader.commit ?? 0, leader.lastIndex ?? 0)
+        let commit: LogIndex = leader.commit ?? 0
+        let last: LogIndex = leader.lastIndex ?? 0
         guard commit < last else { return nil }
         if let named, named.overlaps(commit + 1...last) { return max(commit + 1, named.lowerBound) }
         let firstOwn: LogIndex = (commit + 1..<last + 1).partitioningIndex {

@@ -9,7 +9,7 @@ from .text import DRAWING, Band, bounds, number, phrases, words_of
 RULER_LABEL = re.compile(r"(?<![\w–])\d+(?:–\d+)?(?![\w–])")
 FULL_CELL = re.compile(
     r" ?(?P<side>[▐│╎╭\[(])[ ─╌]*(?:term |t)?(?P<term>[\d?]+)(?P<mark>!)?"
-    # The parentheses of a command are not those of a cell.
+    # A command's parentheses don't end the cell.
     rf"(?P<command>(?:\([^()]*\)|[^{DRAWING}\[\])])*?)"
     r"[ ─╌]*[▌│╎╮\])]"
 )
@@ -32,7 +32,7 @@ CLOSED_BLOCK = re.compile(r"░[^░▐]*░")
 SOLID_BLOCK = re.compile(r"▐ *(?:1|1?–\d+)(?: (?:compacted|truncated))? *▌")
 # Unlike the upper edge of a wide cell, it has a title.
 SNAPSHOT_EDGE = re.compile(r" ?╭(?![─╌]*(?:(?:term |t)?[\d?]+!?[─╌]*)?╮)[^╮]+╮")
-# The probe and nextIndex stand in the lower edge of a log.
+# The probe and nextIndex appear in the lower edge of a log.
 REPAIR_MARK = re.compile(r"t\d+\?|↑(?:next)?")
 
 
