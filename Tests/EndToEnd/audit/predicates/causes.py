@@ -157,7 +157,9 @@ def chunks_reset_no_timer(s: Sentence, truth: Truth) -> bool:
 def chunk_was_sent_before(s: Sentence, truth: Truth) -> bool:
     def chunks_sent_at(step: int) -> set[tuple[int, int]]:
         events = truth.history.at(step, kind="chunkSent", node=s["node"])
-        return {(event["to"], event["chunk"]) for event in events}
+        # The snapshot's own message is its first chunk.
+        firsts = truth.history.at(step, kind="sent", node=s["node"], type="MsgSnap")
+        return {(event["to"], event.get("chunk", 0)) for event in [*events, *firsts]}
 
     repeated = chunks_sent_at(s["step"]) & chunks_sent_at(s.line.step)
     return s["step"] < s.line.step and bool(repeated)

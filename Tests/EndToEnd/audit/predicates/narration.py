@@ -80,7 +80,9 @@ def is_hypothetical(s: Sentence) -> bool:
 
 def trial(id: int, truth: Truth) -> list[Record]:
     """What happens if a node campaigns now, for longer than any election timeout."""
-    return truth.replay(f"campaign n{id}", "run 400ms")
+    # No timeout ends a manual campaign, so a delayed vote can still decide it.
+    is_manual = "timeouts=manual" in truth.history.session.moments[0].command
+    return truth.replay(f"campaign n{id}", "run 2s" if is_manual else "run 400ms")
 
 
 def _events_at_its_time(s: Sentence, kind: str, truth: Truth) -> list[Record]:
