@@ -37,8 +37,7 @@ struct Viewer {
 
     private mutating func look() {
         let headline: Headline = model.shownHeadline(model.l10n)
-        // The second line stays for as long as an obstacle does, and is read only once.
-        guard headline.text != shown.last?.headline.text else { return }
+        guard headline != shown.last?.headline else { return }
         var next = Shown(headline: headline)
         if case .state? = model.playback.commentary { next.isState = true }
         if case .event(let told)? = model.playback.commentary { next.event = told.event.number }
