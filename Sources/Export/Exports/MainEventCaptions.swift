@@ -73,14 +73,18 @@ struct MainEventCaptions {
 
     private static func importance(of moment: Moment) -> Importance {
         guard !moment.isViolation else { return .violation }
-        switch moment.main.kind {
+        let event: Event = moment.main.event
         // A session may have many writes, and they must not crowd out its faults.
-        case .action: return moment.main.event.request == 0 ? .turningPoint : .outcome
-        case .victory: return .turningPoint
-        case .stepDown, .deletion, .stage(.loaded), .stage(.truncated): return .outcome
-        case .commit, .campaign, .refusal, .stage(.snapshotSent), .stage(.repaired), .other:
+        if moment.main.isAction { return event.request == 0 ? .turningPoint : .outcome }
+        if event.roleChange?.isStepDown == true || event.deletion != nil { return .outcome }
+        if event.rejectedAppend != nil { return .detail }
+        switch event.news.sort {
+        case .role(.leader): return .turningPoint
+        case .stage(.loaded), .stage(.truncated): return .outcome
+        case .role(.candidate), .role(.follower), .other, .stage(.committed),
+            .stage(.commitReported), .stage(.snapshotSent), .stage(.repaired):
             return .step
-        case .preVote, .vote, .rejection, .stage: return .detail
+        case .role(.preCandidate), .stage: return .detail
         }
     }
 

@@ -224,20 +224,12 @@ package struct CampaignRecord: Sendable {
             self[index, voter] = ballot
         }
         switch fact {
-        case .election(.voteGranted(let theirs, let ours, let term, let node, let isPre)):
-            decide(.yes, node, term, isPre, logs: (theirs, ours))
-        case .election(
-            .voteRefused(let theirs, let ours, let term, let node, let other, let why, let isPre)):
-            let reason: Ballot.Reason =
-                switch why {
-                case .staleTerm: .laterTerm
-                case .alreadyVoted: .votedFor(other)
-                case .knowsLeader: .hasLeader(other)
-                case .logBehind: .logBehind
-                }
-            decide(.no(reason), node, term, isPre, logs: (theirs, ours))
-        case .election(.voteIgnored(let node, let term, let leader, _, let isPre)):
-            decide(.ignored(.hasLeader(leader)), node, term, isPre)
+        case .election:
+            guard let answer = fact.voteAnswer else { return }
+            let isReplied: Bool = answer.verdict != .ignored
+            decide(
+                Ballot.Answer(answer), answer.candidate, answer.term, answer.isPreVote,
+                logs: isReplied ? (answer.candidateLast, answer.voterLast) : nil)
         case .messageIgnored(let kind, let node, let term, _, let why)
         where kind == .vote || kind == .preVote:
             decide(.ignored(why == .staleTerm ? .laterTerm : nil), node, term, kind == .preVote)
@@ -263,6 +255,20 @@ package struct CampaignRecord: Sendable {
             }
             self[index, node] = ballot
         }
+    }
+}
+
+extension Ballot.Answer {
+    fileprivate init(_ answer: VoteAnswer) {
+        self =
+            switch answer.verdict {
+            case .granted: .yes
+            case .ignored: .ignored(.hasLeader(answer.rival))
+            case .refused(.staleTerm): .no(.laterTerm)
+            case .refused(.alreadyVoted): .no(.votedFor(answer.rival))
+            case .refused(.knowsLeader): .no(.hasLeader(answer.rival))
+            case .refused(.logBehind): .no(.logBehind)
+            }
     }
 }
 

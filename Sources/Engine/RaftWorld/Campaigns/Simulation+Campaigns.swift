@@ -43,9 +43,9 @@ extension Simulation {
             let isPre = change.to == .preCandidate
             beginCampaign(
                 of: id, change.term + (isPre ? 1 : 0), isPreVote: isPre, event: event.number)
-        case .fact(.election(.voteCounted(_, _, _, let grants, let refusals, _))):
-            guard let index = campaigns.running(at: id) else { return }
-            campaigns[index].votes = ReceivedVotes(granted: grants, denied: refusals)
+        case .fact(.election(.voteCounted)):
+            guard let count = event.voteCount, let index = campaigns.running(at: id) else { return }
+            campaigns[index].votes = ReceivedVotes(granted: count.grants, denied: count.refusals)
             campaigns[index].quorum = quorum(of: id)
         default: campaigns.note(event.kind, at: id, number: event.number, cause: event.cause)
         }

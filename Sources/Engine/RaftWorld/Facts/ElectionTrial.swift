@@ -34,9 +34,10 @@ package struct ElectionTrial: Sendable {
     }
 
     private mutating func note(_ event: Event, about candidate: NodeID) {
-        switch event.kind {
-        case .fact(.election(.voteGranted(_, _, _, candidate, false))):
+        if let answer = event.voteAnswer, answer.isVote, answer.candidate == candidate {
             voters.insert(event.node)
+        }
+        switch event.kind {
         case .timer(.electionTimedOut) where event.node == candidate:
             outcome = .fails(event)
         case .fact(.election(.roleChanged(let change))) where event.node == candidate:

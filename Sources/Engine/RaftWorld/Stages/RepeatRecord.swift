@@ -53,8 +53,7 @@ extension Fact {
     package var isHarmlessRefusal: Bool {
         switch self {
         case .follower(.appendRejected(_, let ours, _, _)): ours.term == 0
-        case .election(.voteRefused(_, _, _, _, _, let reason, _)):
-            reason == .knowsLeader || reason == .staleTerm
+        case .election(.voteRefused): [.knowsLeader, .staleTerm].contains(voteAnswer?.refusal)
         default: false
         }
     }

@@ -20,32 +20,34 @@ extension Simulation {
     }
 
     private mutating func noteVote(_ fact: ElectionFact, at node: NodeID) -> StoryMark {
-        switch fact {
-        case .voteGranted(_, _, let term, let candidate, let isPreVote):
-            let index: Int? = campaigns.index(of: candidate, term, isPreVote: isPreVote)
-            // A campaign leaves the record when it no longer matters.
-            guard let index, isNews(voteOf: node, in: index) else { return .minor }
-            return .stage(.voteGranted)
-        case .voteCounted(let voter, true, let term, let grants, _, let isPreVote):
-            guard voter != node, let index = campaigns.index(of: node, term, isPreVote: isPreVote)
+        if let answer = fact.voteAnswer { return note(answer, of: node) }
+        if let count = fact.voteCount {
+            guard count.isGranted, count.voter != node,
+                let index = campaigns.index(of: node, count.term, isPreVote: count.isPreVote)
             else { return .unmarked }
-            return noteCount(of: voter, making: grants, in: index)
-        case .voteRefused(_, _, let term, let candidate, let votedFor, let reason, let isPreVote):
-            guard let index = campaigns.index(of: candidate, term, isPreVote: isPreVote) else {
-                return reason == .alreadyVoted ? .minor : .unmarked
-            }
+            return noteCount(of: count.voter, making: count.grants, in: index)
+        }
+        guard case .roleChanged(let change) = fact else { return .unmarked }
+        return isDefeatInContest(change, at: node) ? .minor : .unmarked
+    }
+
+    private mutating func note(_ answer: VoteAnswer, of voter: NodeID) -> StoryMark {
+        // A campaign leaves the record when it no longer matters.
+        let index: Int? = campaigns.index(
+            of: answer.candidate, answer.term, isPreVote: answer.isPreVote)
+        switch answer.verdict {
+        case .granted:
+            guard let index, isNews(voteOf: voter, in: index) else { return .minor }
+            return .stage(.voteGranted)
+        case .refused(let reason):
+            guard let index else { return reason == .alreadyVoted ? .minor : .unmarked }
             // That a rival keeps its vote for itself goes without saying.
-            if reason == .alreadyVoted, votedFor == node { return .minor }
+            if reason == .alreadyVoted, answer.rival == voter { return .minor }
             return noteRefusal(because: reason, in: index)
-        case .voteIgnored(let candidate, let term, _, _, let isPreVote):
-            guard let index = campaigns.index(of: candidate, term, isPreVote: isPreVote) else {
-                return .unmarked
-            }
+        case .ignored:
+            guard let index else { return .unmarked }
             defer { campaigns[index].told.wasIgnored = true }
             return campaigns[index].told.wasIgnored ? .minor : .unmarked
-        case .roleChanged(let change):
-            return isDefeatInContest(change, at: node) ? .minor : .unmarked
-        default: return .unmarked
         }
     }
 
@@ -138,11 +140,7 @@ extension Simulation {
 extension ElectionFact {
     /// A request that is ignored gets no answer, so that is all the result that its round has.
     fileprivate var isPreVoteAnswer: Bool {
-        switch self {
-        case .voteGranted(_, _, _, _, let isPreVote), .voteCounted(_, _, _, _, _, let isPreVote),
-            .voteRefused(_, _, _, _, _, _, let isPreVote):
-            isPreVote
-        default: false
-        }
+        guard let answer = voteAnswer else { return voteCount?.isPreVote == true }
+        return answer.isPreVote && answer.verdict != .ignored
     }
 }

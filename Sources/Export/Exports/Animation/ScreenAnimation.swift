@@ -249,9 +249,7 @@ package struct ScreenAnimation: Sequence, IteratorProtocol {
         let real = Swift.min(
             Int(Double(span) * slowdown), Swift.max(0, settings.idleLimit - idle))
         // The wait for a timeout is the point of a partition, so it is not cut short.
-        let isCutOff = events.contains {
-            if case .network(.lost(_, _, _, _, .linkCut)) = $0.kind { true } else { false }
-        }
+        let isCutOff = events.contains { $0.lostMessage?.reason == .linkCut }
         idle = playhead.areIdle(events) && !isCutOff ? idle + real : 0
         moving += real
         let (length, target) = (real / settings.speedup, now + real / settings.speedup)

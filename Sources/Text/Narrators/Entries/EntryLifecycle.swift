@@ -178,8 +178,8 @@ package struct EntryLifecycle: Sendable {
                 isCommittedAgainstRule = to.term != term
             }
             learned[node] = learned[node] ?? Moment(event)
-        case .follower(.commitLearned(let from, let to, _, _, _, _))
-        where from < index && index <= to && heldEntry(event):
+        case .follower(.commitLearned)
+        where event.learnedCommit?.entries?.contains(index) == true && heldEntry(event):
             learned[node] = learned[node] ?? Moment(event)
         case .snapshot(.snapshotRestored(let leader, let snapshot, _))
         where index <= snapshot.index:

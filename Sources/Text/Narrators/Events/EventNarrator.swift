@@ -27,19 +27,18 @@ package struct EventNarrator: Localizing {
 
     /// Describes a lost vote or command, or a vote that arrives twice; nil for any other event.
     private func mishap(_ event: Event) -> String? {
-        switch event.kind {
-        case .network(.lost(_, let kind, let from, let to, let loss))
-        where event.milestone == .voteLost:
-            return say(
-                kind == .voteResponse ? "event.voteLost" : "event.preVoteLost",
-                ["from": from, "to": to, "reason": reason(for: loss)])
-        case .network(.lost(_, _, let from, let to, let loss))
-        where event.milestone == .forwardLost:
-            return say("event.forwardLost", ["from": from, "to": to, "reason": reason(for: loss)])
-        case .fact(.election(.voteCounted(let voter, _, _, _, _, _))) where event.isRepeat:
+        if event.isRepeat, let voter = event.voteCount?.voter {
             return say("event.voteRepeated", ["node": event.node, "voter": voter])
-        default: return nil
         }
+        guard let lost = event.lostMessage else { return nil }
+        let (from, to, why) = (lost.from, lost.to, reason(for: lost.reason))
+        if event.milestone == .forwardLost {
+            return say("event.forwardLost", ["from": from, "to": to, "reason": why])
+        }
+        guard event.milestone == .voteLost else { return nil }
+        return say(
+            lost.kind == .voteResponse ? "event.voteLost" : "event.preVoteLost",
+            ["from": from, "to": to, "reason": why])
     }
 
     private func plainSentence(_ event: Event) -> String {

@@ -141,45 +141,51 @@ package struct FactNarrator: Localizing {
         case .roleChanged(let change): return roleChange(change)
         case .campaignRefused(let reason):
             return say(.member(String(describing: reason), of: "fact.campaign"), ["node": node])
-        case .voteGranted(let theirs, let ours, let term, let candidate, let isPreVote):
-            return grant(to: candidate, term, theirs, ours, isPreVote: isPreVote)
-        case .voteRefused(
-            let theirs, let ours, let term, let candidate, let votedFor, let reason,
-            let isPreVote):
-            let why =
-                reason == .logBehind
-                ? EventNarrator(l10n).logComparison(of: theirs, at: candidate, with: ours)
-                : say(
-                    .member("\(reason)", of: "fact.refused"),
-                    ["votedFor": l10n.name(votedFor, by: node)])
-            return say(
-                isPreVote ? "fact.preVoteRefused" : "fact.voteRefused",
-                ["node": node, "candidate": candidate, "term": term, "why": why])
-        case .voteCounted(
-            let voter, let granted, let answered, let grants, let refusals, let isPreVote):
-            // A denied pre-vote carries the voter's own term, not the one that was asked for.
-            let term = isPreVote && !granted ? answered + 1 : answered
-            let answer = granted ? say("fact.answer.yes") : say("fact.answer.no")
-            guard refusals.isEmpty else {
-                return say(
-                    "fact.votesForAndAgainst",
-                    [
-                        "node": node, "answer": answer, "voter": voter, "term": term,
-                        "count": grants.count, "refusals": refusals.count,
-                    ])
-            }
-            if voter == node, !isPreVote {
-                return say(
-                    "fact.ownVoteCounted", count: grants.count, ["node": node, "term": term])
-            }
-            return say(
-                isPreVote ? "fact.preVoteCounted" : "fact.voteCounted", count: grants.count,
-                [
-                    "node": node, "answer": answer, "voter": voter, "term": term,
-                    "grants": l10n.names(grants, most: 9),
-                ])
+        case .voteGranted, .voteRefused: return fact.voteAnswer.map(sentence)
+        case .voteCounted: return fact.voteCount.map(sentence)
         case .voteIgnored, .timerReset, .quorumChecked, .earlierRequestRejected: return nil
         }
+    }
+
+    private func sentence(_ answer: VoteAnswer) -> String {
+        let (candidate, term) = (answer.candidate, answer.term)
+        let (theirs, ours) = (answer.candidateLast, answer.voterLast)
+        guard let reason = answer.refusal else {
+            return grant(to: candidate, term, theirs, ours, isPreVote: answer.isPreVote)
+        }
+        let why =
+            reason == .logBehind
+            ? EventNarrator(l10n).logComparison(of: theirs, at: candidate, with: ours)
+            : say(
+                .member("\(reason)", of: "fact.refused"),
+                ["votedFor": l10n.name(answer.rival, by: node)])
+        return say(
+            answer.isPreVote ? "fact.preVoteRefused" : "fact.voteRefused",
+            ["node": node, "candidate": candidate, "term": term, "why": why])
+    }
+
+    private func sentence(_ count: VoteCount) -> String {
+        // A denied pre-vote carries the voter's own term, not the one that was asked for.
+        let term = count.isPreVote && !count.isGranted ? count.term + 1 : count.term
+        let answer = count.isGranted ? say("fact.answer.yes") : say("fact.answer.no")
+        let votes: Int = count.grants.count
+        guard count.refusals.isEmpty else {
+            return say(
+                "fact.votesForAndAgainst",
+                [
+                    "node": node, "answer": answer, "voter": count.voter, "term": term,
+                    "count": votes, "refusals": count.refusals.count,
+                ])
+        }
+        if count.voter == node, !count.isPreVote {
+            return say("fact.ownVoteCounted", count: votes, ["node": node, "term": term])
+        }
+        return say(
+            count.isPreVote ? "fact.preVoteCounted" : "fact.voteCounted", count: votes,
+            [
+                "node": node, "answer": answer, "voter": count.voter, "term": term,
+                "grants": l10n.names(count.grants, most: 9),
+            ])
     }
 
     private func grant(

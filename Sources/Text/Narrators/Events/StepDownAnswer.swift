@@ -11,20 +11,15 @@ package struct StepDownAnswer: Sendable {
     /// - Parameter later: the events that follow `event`.
     /// - Returns: nil unless a leader steps down in `event`, and answers in the same step.
     init?(_ event: Event, followedBy later: some Sequence<Event>) {
-        guard case .fact(.election(.roleChanged(let change))) = event.kind, change.isStepDown else {
-            return nil
-        }
+        guard let change = event.roleChange, change.isStepDown else { return nil }
         stepDown = event
         candidate = change.cause
         term = change.term
         for next in later where next.step == event.step && next.node == event.node {
-            switch next.kind {
-            case .fact(.election(.voteGranted(_, _, change.term, change.cause, false))):
-                isGranted = true
-            case .fact(.election(.voteRefused(_, _, change.term, change.cause, _, _, false))):
-                isGranted = false
-            default: continue
-            }
+            guard let vote = next.voteAnswer, vote.verdict != .ignored, !vote.isPreVote,
+                vote.term == change.term, vote.candidate == change.cause
+            else { continue }
+            isGranted = vote.isVote
             answer = next
             return
         }

@@ -66,10 +66,10 @@ struct AttachedHeadline: Localizing {
             guard let leader = world.currentLeader else { return .reconnection(news, nil) }
             return lag(behind: leader).map { .reconnection(news, $0) }
         case .commits:
-            guard
-                case .fact(.leader(.commitAdvanced(let from, let to, _, let by))) = news.event.kind
-            else { return nil }
-            return .commit(node, from + 1...to.index, holders: by)
+            guard let commit = news.event.commitAdvance, let entries = commit.entries else {
+                return nil
+            }
+            return .commit(node, entries, holders: commit.holders)
         case .isolated, .linkCut, .stepsDown, .followsAnother, .givesUp, .logBehind, .votedAlready,
             .oldTerm, .deletes, .rejects, .rejectsTerm:
             return .event(news)

@@ -116,8 +116,8 @@ package enum HeadlineClaim: Sendable {
             news.holds(in: world, access)
         {
             self.init(news, world, access, events)
-        } else if case .fact(.election(.roleChanged(let change))) = subject.kind,
-            world.leads(subject.node, in: change.term), change.to == .leader,
+        } else if let change = subject.roleChange, world.leads(subject.node, in: change.term),
+            change.to == .leader,
             world.isDeposed(subject.node)
         {
             self = .staleVictory(subject, change.term)
@@ -174,10 +174,10 @@ package enum HeadlineClaim: Sendable {
         guard case .commit(let leader, let range, let holders) = self, range.count > 1
         else { return self }
         let earlier = events.suffix(HeadlineEvent.searchLimit).compactMap { event -> LogIndex? in
-            guard event.node != leader,
-                case .fact(.leader(.commitAdvanced(_, let to, _, _))) = event.kind
-            else { return nil }
-            return to.index < range.upperBound ? to.index : nil
+            guard event.node != leader, let index = event.commitAdvance?.last.index else {
+                return nil
+            }
+            return index < range.upperBound ? index : nil
         }
         let first = max(range.lowerBound, (earlier.max() ?? 0) + 1)
         return .commit(leader, first...range.upperBound, holders: holders)
@@ -234,7 +234,7 @@ package enum HeadlineClaim: Sendable {
             return .victory(news, voters: world.votes(for: node.id)?.granted ?? raft.grants)
         case .asksFirst, .campaigns:
             guard let own = CampaignProgress(of: node.id, in: world) else { return nil }
-            guard case .fact(.election(.roleChanged(let change))) = news.event.kind else {
+            guard let change = news.event.roleChange else {
                 return race(of: own, .earlier, in: world)
             }
             // Another try leaves the list of pre-candidates as it was, so the node is named.
@@ -253,31 +253,21 @@ package enum HeadlineClaim: Sendable {
     )
         -> Self?
     {
+        if let commit = news.event.commitAdvance {
+            return claim(about: commit, at: node, since: news.event.time, world, access)
+        }
+        if let deletion = news.event.deletion {
+            let lost = world.lostRequests(access) {
+                deletion.entries.contains($0.index) && $0.term >= deletion.first.term
+            }
+            let match = world.indexes(of: node.id, at: deletion.leader)?.match
+            return .deletion(
+                news, lost: lost, hasCaughtUp: match == world.state(of: deletion.leader).lastIndex)
+        }
         switch news.event.kind {
-        case .fact(.leader(.commitAdvanced(let from, let to, let term, let holders))):
-            let members = world.clusterConfiguration.members
-            let appliers = world.appliers(of: to)
-            let awaited = world.reachable(from: node.id).intersection(members).subtracting(appliers)
-            if awaited.isEmpty, appliers.count > 1, world.now > news.event.time {
-                return .applied(to.index, by: appliers)
-            }
-            // A new leader's commitIndex also passes entries that were committed before.
-            let log = node.peer(access).raft.log.entries
-            let first = (from + 1...to.index).first { index in
-                let entry = Position(index: index, term: log.term(at: index) ?? term)
-                return world.fate(of: entry) == .committed(in: term)
-            }
-            return .commit(node.id, (first ?? to.index)...to.index, holders: holders)
         case .fact(.leader(.commitHeldBack(let entry, _, _)))
         where world.fate(of: entry) != .undecided:
             return .backlog(UncommittedEntries(of: node.peer(access).raft, in: world))
-        case .fact(.follower(.conflictTruncated(let leader, let from, let through, _))):
-            let lost = world.lostRequests(access) {
-                (from.index...through).contains($0.index) && $0.term >= from.term
-            }
-            let match = world.indexes(of: node.id, at: leader)?.match
-            return .deletion(
-                news, lost: lost, hasCaughtUp: match == world.state(of: leader).lastIndex)
         case .fact(.membership(.configurationAdopted(let voters, let old, let learners, _, _))):
             let outsider = world.currentLeader.flatMap { voters.union(old).contains($0) ? nil : $0 }
             return .configuration(
@@ -289,6 +279,26 @@ package enum HeadlineClaim: Sendable {
                 : .readResult(node.id, key: key, value: machine.data[key])
         default: return nil
         }
+    }
+
+    private static func claim(
+        about commit: CommitAdvance, at node: Node, since time: VirtualTime, _ world: Simulation,
+        _ access: SimulatorAccess
+    ) -> Self {
+        let last: LogIndex = commit.last.index
+        let members = world.clusterConfiguration.members
+        let appliers = world.appliers(of: commit.last)
+        let awaited = world.reachable(from: node.id).intersection(members).subtracting(appliers)
+        if awaited.isEmpty, appliers.count > 1, world.now > time {
+            return .applied(last, by: appliers)
+        }
+        // A new leader's commitIndex also passes entries that were committed before.
+        let log = node.peer(access).raft.log.entries
+        let first = commit.entries?.first { index in
+            let entry = Position(index: index, term: log.term(at: index) ?? commit.term)
+            return world.fate(of: entry) == .committed(in: commit.term)
+        }
+        return .commit(node.id, (first ?? last)...last, holders: commit.holders)
     }
 
     private static func remedy(for node: NodeID, _ world: Simulation) -> Remedy {

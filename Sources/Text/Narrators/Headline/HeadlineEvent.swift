@@ -8,10 +8,8 @@ package struct HeadlineEvent: Sendable {
     /// The node that it is about: the candidate if the event is a granted vote, otherwise the
     /// event's node.
     package var subject: NodeID {
-        if case .fact(.election(.voteGranted(_, _, _, let candidate, _))) = event.kind {
-            return candidate
-        }
-        return event.node
+        guard let answer = event.voteAnswer, answer.verdict == .granted else { return event.node }
+        return answer.candidate
     }
 
     /// Whether the topic's texts describe the present. Nodes are read field by field here, because
@@ -84,19 +82,21 @@ package struct HeadlineEvent: Sendable {
 
     /// - Parameter raft: the state of the event's node, which is up.
     private func holds(at raft: Raft, in world: Simulation, _ access: SimulatorAccess) -> Bool {
-        switch event.kind {
+        if let answer = event.voteAnswer { return holds(answer, at: raft, in: world) }
+        if let rejection = event.rejectedAppend { return holds(rejection, at: raft, in: world) }
+        if let deletion = event.deletion {
+            return world.leads(deletion.leader, in: raft.term)
+                && world.lacks(deletion.first, at: raft.id)
+        }
+        if let commit = event.commitAdvance {
+            return world.fate(of: commit.last) == .committed(in: commit.term)
+        }
+        return switch event.kind {
         case .order(.restarted(let term, _)): raft.term == term
-        case .fact(.election(let fact)): holds(fact, at: raft, in: world)
-        case .fact(.follower(.conflictTruncated(let leader, let from, _, _))):
-            world.leads(leader, in: raft.term) && world.lacks(from, at: raft.id)
-        case .fact(.follower(.appendRejected(let previous, let ours, _, let leader))):
-            world.leads(leader, in: raft.term) && world.lacks(previous, at: raft.id)
-                && raft.log.entries.lastIndex == ours.index
-                && raft.log.entries.term(at: previous.index) ?? 0 == ours.term
-                // A node rejects each empty AppendEntries until its snapshot has arrived.
-                && (event.milestone != nil || !world.awaitsSnapshot(raft.id))
-        case .fact(.leader(.commitAdvanced(_, let to, let term, _))):
-            world.fate(of: to) == .committed(in: term)
+        case .fact(.election(.roleChanged(let change))):
+            raft.role == change.to && raft.term == change.term && !world.isDeposed(raft.id)
+                && (topic != .followsAnother || world.leads(change.leader, in: change.term))
+        case .fact(.election(.campaignRefused(let reason))): raft.campaignRefusal == reason
         case .fact(.leader(.commitHeldBack(let entry, let term, let holders))):
             world.leads(raft.id, in: term) && raft.log.committed < entry.index
                 && (world.fate(of: entry) != .undecided
@@ -127,24 +127,25 @@ package struct HeadlineEvent: Sendable {
         }
     }
 
-    private func holds(_ fact: ElectionFact, at raft: Raft, in world: Simulation) -> Bool {
-        switch fact {
-        case .roleChanged(let change):
-            return raft.role == change.to && raft.term == change.term && !world.isDeposed(raft.id)
-                && (topic != .followsAnother || world.leads(change.leader, in: change.term))
-        case .campaignRefused(let reason): return raft.campaignRefusal == reason
-        case .voteIgnored(_, _, let leader, _, _): return raft.leader == leader
-        case .voteRefused(let theirs, let ours, let term, let candidate, let other, let reason, _):
-            return switch reason {
-            case .staleTerm: true
-            case .alreadyVoted: raft.term == term
-            case .knowsLeader: world.leads(other, in: raft.term)
-            case .logBehind:
-                raft.log.entries.last == ours
-                    && world.state(of: candidate).last == theirs
-            }
-        default: return true
+    private func holds(_ answer: VoteAnswer, at raft: Raft, in world: Simulation) -> Bool {
+        switch answer.verdict {
+        case .granted, .refused(.staleTerm): true
+        case .ignored: raft.leader == answer.rival
+        case .refused(.alreadyVoted): raft.term == answer.term
+        case .refused(.knowsLeader): world.leads(answer.rival, in: raft.term)
+        case .refused(.logBehind):
+            raft.log.entries.last == answer.voterLast
+                && world.state(of: answer.candidate).last == answer.candidateLast
         }
+    }
+
+    private func holds(_ rejection: RejectedAppend, at raft: Raft, in world: Simulation) -> Bool {
+        let previous: Position = rejection.previous
+        return world.leads(rejection.leader, in: raft.term) && world.lacks(previous, at: raft.id)
+            && raft.log.entries.lastIndex == rejection.ownLastIndex
+            && raft.log.entries.term(at: previous.index) ?? 0 == rejection.ownTerm ?? 0
+            // A node rejects each empty AppendEntries until its snapshot has arrived.
+            && (event.milestone != nil || !world.awaitsSnapshot(raft.id))
     }
 }
 
@@ -202,13 +203,13 @@ extension Event {
     /// Merges this commit with a later one by the same node at the same moment.
     /// - Returns: nil for any other two events.
     fileprivate func merged(with later: Event) -> Event? {
-        guard node == later.node,
-            case .fact(.leader(.commitAdvanced(let from, _, _, _))) = kind,
-            case .fact(.leader(.commitAdvanced(_, let to, let term, let holders))) = later.kind
-        else { return nil }
+        guard node == later.node, let first = commitAdvance, let last = later.commitAdvance else {
+            return nil
+        }
+        let both = LeaderFact.commitAdvanced(
+            from: first.oldIndex, to: last.last, term: last.term, holders: last.holders)
         var event = self
-        event.kind = .fact(
-            .leader(.commitAdvanced(from: from, to: to, term: term, holders: holders)))
+        event.kind = .fact(.leader(both))
         return event
     }
 }

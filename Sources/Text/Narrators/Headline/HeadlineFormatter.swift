@@ -256,38 +256,29 @@ package struct HeadlineFormatter: Localizing {
 
     /// The values that a headline words differently from the history.
     private func overrides(_ event: Event) -> [MessageArguments.Element] {
-        switch event.kind {
-        case .fact(.follower(.conflictTruncated(let leader, let from, let through, let newTerm))):
+        if let answer = event.voteAnswer { return overrides(answer, of: event.node) }
+        if let deletion = event.deletion {
             let why = say(
-                from.index == through ? "headline.replaced" : "headline.replacedSeveral",
-                ["term": from.term, "leader": leader, "newTerm": newTerm])
-            return [("entries", l10n.entries(from.index, through)), ("why", why)]
-        case .fact(.follower(.appendRejected(let previous, let ours, _, _))):
+                deletion.entries.count == 1 ? "headline.replaced" : "headline.replacedSeveral",
+                [
+                    "term": deletion.first.term, "leader": deletion.leader,
+                    "newTerm": deletion.newTerm,
+                ])
+            return [("entries", l10n.entries(deletion.entries)), ("why", why)]
+        }
+        if let rejection = event.rejectedAppend {
             return [
-                ("kind", l10n.name(MessageKind.append)), ("index", previous.index),
-                ("term", ours.term), ("leaderTerm", previous.term),
+                ("kind", l10n.name(MessageKind.append)), ("index", rejection.previous.index),
+                ("term", rejection.ownTerm ?? 0), ("leaderTerm", rejection.previous.term),
             ]
+        }
+        switch event.kind {
         case .fact(.follower(.commitBeyondLog(_, _, let last))):
             return [("rest", say("headline.logEnds", ["last": last]))]
         case .fact(.election(.campaignRefused(let reason))):
             return [("reason", say(.member("\(reason)", of: "headline.noElection")))]
         case .fact(.leadership(.transferEnded(let next, let reason))):
             return [("why", say(.member("\(reason)", of: "headline.ended"), ["next": next]))]
-        case .fact(
-            .election(
-                .voteRefused(
-                    let theirs, let ours, _, let candidate, let other, let reason, _))):
-            // It refuses a real vote: the answer to a pre-vote is never a stop.
-            let isOwn = reason == .knowsLeader && other == event.node
-            return [
-                ("votedFor", isOwn ? say("headline.it") : l10n.name(other, by: event.node)),
-                ("logs", EventNarrator(l10n).logComparison(of: theirs, at: candidate, with: ours)),
-            ]
-        case .fact(.election(.voteIgnored(_, _, let leader, _, _))):
-            let lease =
-                leader == event.node
-                ? say("headline.leadsItself") : say("headline.heardLeader", ["leader": leader])
-            return [("lease", lease)]
         case .order(.restarted(let term, _)):
             return [("memory", say(term == 0 ? "headline.remembersNothing" : "headline.remembers"))]
         default: return []
@@ -295,6 +286,25 @@ package struct HeadlineFormatter: Localizing {
     }
 
     // MARK: Elections
+
+    /// It is about a real vote, because the answer to a pre-vote is a stop only if it is ignored.
+    private func overrides(_ answer: VoteAnswer, of voter: NodeID) -> [MessageArguments.Element] {
+        let isOwn: Bool = answer.rival == voter
+        guard answer.verdict != .ignored else {
+            let lease =
+                isOwn
+                ? say("headline.leadsItself")
+                : say("headline.heardLeader", ["leader": answer.rival])
+            return [("lease", lease)]
+        }
+        let isLeader: Bool = isOwn && answer.refusal == .knowsLeader
+        let logs: String = EventNarrator(l10n).logComparison(
+            of: answer.candidateLast, at: answer.candidate, with: answer.voterLast)
+        return [
+            ("votedFor", isLeader ? say("headline.it") : l10n.name(answer.rival, by: voter)),
+            ("logs", logs),
+        ]
+    }
 
     private func headline(_ campaign: CampaignProgress, _ start: HeadlineClaim.Start) -> Headline {
         let (node, term) = (campaign.node, campaign.term)
@@ -385,10 +395,8 @@ package struct HeadlineFormatter: Localizing {
             say("headline.lostInConflict", count: lost.count, ["command": write($0)])
         }
         var headline = headline(news, why.map { [("why", $0)] } ?? [])
-        if hasCaughtUp,
-            case .fact(.follower(.conflictTruncated(_, let from, let through, _))) = news.event.kind
-        {
-            let entries = l10n.entries(from.index, through)
+        if hasCaughtUp, let deletion = news.event.deletion {
+            let entries = l10n.entries(deletion.entries)
             headline.text = say("headline.caughtUp", ["node": news.subject, "entries": entries])
         }
         return headline

@@ -278,8 +278,8 @@ extension Event {
             return .phases
         // The story of a split vote has the candidates, the granted votes and the result, but not
         // the candidates' denials.
-        case .fact(.election(.voteRefused(_, _, _, _, let votedFor, .alreadyVoted, _)))
-        where votedFor == node:
+        case .fact(.election(.voteRefused))
+        where voteAnswer?.refusal == .alreadyVoted && voteAnswer?.rival == node:
             return .messages
         default: return kind.level
         }

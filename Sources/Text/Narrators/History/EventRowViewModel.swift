@@ -52,15 +52,16 @@ package struct EventRowViewModel: Sendable {
         // In a repair, a missing entry is the point of the story.
         style = headline.milestone == .rejectedAsMissing ? .messageReplyNo : headline.kind.style
         node = first.node
-        let refuses = row.events.contains { events[$0].kind.isDeniedVote }
-        let isCounted = row.events.contains { events[$0].kind.isCountedVote }
+        // The delivery of a reply does not show its answer, but the count does.
+        let refuses = row.events.contains { events[$0].voteCount?.isGranted == false }
+        let isCounted = row.events.contains { events[$0].voteCount != nil }
         arrow = Arrow(first, l10n).map { arrow in
             if refuses {
                 return arrow.named(l10n.say("message.short.voteRefused"), .messageReplyNo)
             }
             // A reply that no candidate counts may say yes or no.
             let readsAsGrant: Bool = l10n.wording == .paper || l10n.source != .simulated
-            guard first.kind.endsVoteReply, !isCounted, readsAsGrant else { return arrow }
+            guard first.endsVoteReply, !isCounted, readsAsGrant else { return arrow }
             return arrow.named(l10n.say("wire.reply"), .messageReply)
         }
         call =
@@ -189,24 +190,14 @@ extension EventRowViewModel.Marker {
     }
 }
 
-extension Event.Kind {
-    /// Whether a candidate counted a denied vote. The delivery event does not show the answer.
-    fileprivate var isDeniedVote: Bool {
-        if case .fact(.election(.voteCounted(_, false, _, _, _, _))) = self { true } else { false }
-    }
-
+extension Event {
     fileprivate var endsVoteReply: Bool {
-        switch self {
-        case .network(.delivered(_, .voteResponse, _)), .network(.lost(_, .voteResponse, _, _, _)):
-            true
-        default: false
-        }
+        if case .network(.delivered(_, .voteResponse, _)) = kind { return true }
+        return lostMessage?.kind == .voteResponse
     }
+}
 
-    fileprivate var isCountedVote: Bool {
-        if case .fact(.election(.voteCounted)) = self { true } else { false }
-    }
-
+extension Event.Kind {
     /// The style of a row that has this event as its headline.
     package var style: StyleRole {
         switch self {

@@ -57,15 +57,14 @@ package struct HistoryFilter: Hashable, Sendable {
     /// answers their request for a vote, or changes one of their links.
     private func concerns(_ event: Event) -> Bool {
         if nodes.contains(event.node) { return true }
+        // A busy voter answers later than the request arrives, in a row of its own.
+        if let answer = event.voteAnswer { return nodes.contains(answer.candidate) }
+        if let lost = event.lostMessage {
+            return nodes.contains(lost.from) || nodes.contains(lost.to)
+        }
         switch event.kind {
         case .network(.delivered(_, _, let from)): return nodes.contains(from)
-        // A busy voter answers later than the request arrives, in a row of its own.
-        case .fact(.election(.voteGranted(_, _, _, let candidate, _))),
-            .fact(.election(.voteRefused(_, _, _, let candidate, _, _, _))),
-            .fact(.election(.voteIgnored(let candidate, _, _, _, _))):
-            return nodes.contains(candidate)
-        case .network(.lost(_, _, let from, let to, _)),
-            .network(.linkChanged(let from, let to, _)),
+        case .network(.linkChanged(let from, let to, _)),
             .network(.linkFaultsChanged(let from, let to)):
             return nodes.contains(from) || nodes.contains(to)
         default: return false

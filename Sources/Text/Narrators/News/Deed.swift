@@ -63,21 +63,22 @@ package enum Deed: Hashable, Sendable {
     }
 }
 
-extension Event.Kind {
+extension Event {
     var deed: Deed? {
-        switch self {
-        case .fact(.election(.roleChanged(let change))):
+        if let change = roleChange {
             let term: Term = change.to == .preCandidate ? change.term + 1 : change.term
             return change.isStepDown ? .stepDown : Deed(taking: change.to, in: term)
-        case .observed(.became(let role, let term?)): return Deed(taking: role, in: term)
-        case .fact(.election(.voteGranted(_, _, let term, let candidate, false))),
-            .observed(.voted(let candidate, let term?)):
-            return .vote(for: candidate, term)
-        case .fact(.leader(.commitAdvanced(let from, let to, _, _))) where from < to.index:
-            return .commit(from + 1...to.index)
-        case .order(.crashed): return .crash
-        case .order(.restarted): return .restart
-        default: return nil
+        }
+        if let answer = voteAnswer, answer.isVote {
+            return .vote(for: answer.candidate, answer.term)
+        }
+        if let entries = commitAdvance?.entries { return .commit(entries) }
+        return switch kind {
+        case .observed(.became(let role, let term?)): Deed(taking: role, in: term)
+        case .observed(.voted(let candidate, let term?)): .vote(for: candidate, term)
+        case .order(.crashed): .crash
+        case .order(.restarted): .restart
+        default: nil
         }
     }
 }

@@ -17,6 +17,15 @@ package struct News {
         case other
     }
 
+    /// What has happened, without the nodes, terms and entries. Playback tells each sort only once
+    /// in a short time, and what-if moves a caption to news of the same sort.
+    package enum Sort: Hashable, Sendable {
+        case role(Role)
+        case stage(Milestone)
+        /// Any other event, by its name.
+        case other(String)
+    }
+
     private let event: Event
     private let kind: NewsKind
 
@@ -27,6 +36,15 @@ package struct News {
 
     /// Nil for events that only a column, a lane or an explanation shows.
     package var topic: HeadlineTopic? { StageClaim.concerns(event) ? .stage : kind.topic }
+
+    package var sort: Sort {
+        switch event.kind {
+        case .fact(.election(.roleChanged(let change))): .role(change.to)
+        case .observed(.became(let role, _)): .role(role)
+        case .fact(.leader(.commitAdvanced)): .stage(.committed)
+        default: event.milestone.map(Sort.stage) ?? .other(event.kind.descriptor.name)
+        }
+    }
 
     /// For the first event of a move, whether a user or a script has acted on the cluster.
     var isAction: Bool { kind.isAction }
@@ -53,15 +71,15 @@ package struct News {
         return isUpheaval ? .upheaval(topic.rawValue) : .news(topic.rawValue)
     }
 
-    /// For an event that ends a step, what playback tells it as; nil if it doesn't.
+    /// For an event that ends a step, whether playback tells it.
     /// - Parameter hasWorkload: whether clients fill the log again and again.
-    func played(hasWorkload: Bool) -> MainEvent.Kind? {
-        if case .exactly(let played) = kind.playing { return played }
+    func isPlayed(hasWorkload: Bool) -> Bool {
+        if kind.playing == .always || kind.playing == .never { return kind.playing == .always }
         if let stage = event.milestone {
-            return hasWorkload && stage.isAboutCompaction ? nil : stage.played
+            return stage.isPlayed && !(hasWorkload && stage.isAboutCompaction)
         }
-        if case .client = event.kind, hasWorkload { return nil }
-        return kind.playing == .plainly ? .other(event.kind.descriptor.name) : nil
+        if case .client = event.kind, hasWorkload { return false }
+        return kind.playing == .plainly
     }
 }
 
@@ -70,13 +88,13 @@ extension Event {
 }
 
 extension Milestone {
-    fileprivate var played: MainEvent.Kind? {
+    fileprivate var isPlayed: Bool {
         switch self {
-        case .commitReported: .commit
-        case .voteLost, .forwardLost, .replied, .appliedByFollowers, .repaired, .compactionProposed,
-            .truncated, .generating, .snapshotSent, .received, .loaded, .snapshotFailed:
-            .stage(self)
-        default: nil
+        case .commitReported, .voteLost, .forwardLost, .replied, .appliedByFollowers, .repaired,
+            .compactionProposed, .truncated, .generating, .snapshotSent, .received, .loaded,
+            .snapshotFailed:
+            true
+        default: false
         }
     }
 }

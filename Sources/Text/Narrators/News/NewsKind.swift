@@ -4,12 +4,11 @@ import RaftSim
 struct NewsKind {
     /// What playback does with an event that ends a step.
     enum Playing: Equatable {
-        /// It tells the event's stage if it has one, and otherwise the event.
+        /// It tells the event, unless that is one of the stages that it leaves out.
         case plainly
         /// The event is part of an election, a compaction or a snapshot, which another one tells.
         case onlyAsStage
-        /// It tells the event as this kind, or not at all, whatever its stage.
-        case exactly(MainEvent.Kind?)
+        case always, never
     }
 
     private(set) var topic: HeadlineTopic?
@@ -24,7 +23,7 @@ struct NewsKind {
         case .timer, .loop: playing = .onlyAsStage
         case .termLost: topic = .termLost
         case .violated: isTurningPoint = true
-        case .network(let change): classify(change, isCaused: event.cause != 0)
+        case .network(let change): classify(change, of: event)
         case .store(let work): classify(work)
         case .transfer(.transferStarted): playing = .onlyAsStage
         case .client(.clientSent): isAction = event.cause == 0
@@ -51,13 +50,14 @@ struct NewsKind {
 
     // MARK: The world
 
-    private mutating func classify(_ change: NetworkEvent, isCaused: Bool) {
+    private mutating func classify(_ change: NetworkEvent, of event: Event) {
+        let isCaused: Bool = event.cause != 0
         isAction = !isCaused
         switch change {
         case .sent, .delivered: isAction = false
-        case .lost(_, _, _, _, let reason):
+        case .lost:
             isAction = false
-            if reason == .dropped || reason == .damaged { topic = .lost }
+            if [.dropped, .damaged].contains(event.lostMessage?.reason) { topic = .lost }
         // With all nodes on one side, no link is cut.
         case .partitioned(_, let parts): topic = parts == 1 ? .healed : .partitioned
         case .isolated: topic = .isolated
@@ -125,8 +125,8 @@ struct NewsKind {
     private mutating func classify(_ news: ObservedNews) {
         switch news {
         case .became(.follower, _): playing = .onlyAsStage
-        case .became(let role, _): classify(takingRole: role)
-        case .voted: playing = .exactly(.vote)
+        case .became: classifyNewRole()
+        case .voted: playing = .always
         case .killed, .started:
             isAction = true
             isTurningPoint = true
@@ -141,37 +141,39 @@ struct NewsKind {
     // MARK: Raft's decisions
 
     private mutating func classify(_ fact: ElectionFact) {
-        playing = .exactly(nil)
+        playing = .never
         switch fact {
         case .roleChanged(let change) where change.to == .follower: classify(following: change)
         case .roleChanged(let change):
             topic =
                 change.to == .leader ? .leads : change.to == .candidate ? .campaigns : .asksFirst
-            classify(takingRole: change.to)
-        case .voteGranted(_, _, _, _, let isPreVote):
-            topic = isPreVote ? .asksFirst : .campaigns
-            playing = .exactly(.vote)
-        case .voteCounted(_, _, _, _, _, let isPreVote): topic = isPreVote ? .asksFirst : .campaigns
-        case .voteRefused(_, _, _, _, _, let reason, _):
-            switch reason {
-            case .staleTerm: topic = .oldTerm
-            case .alreadyVoted: topic = .votedAlready
-            case .knowsLeader: topic = .knowsLeader
-            case .logBehind: topic = .logBehind
-            }
-            if reason == .logBehind || reason == .staleTerm { playing = .exactly(.refusal) }
-        case .voteIgnored:
-            topic = .ignores
-            playing = .exactly(.refusal)
+            classifyNewRole()
+        case .voteGranted, .voteRefused, .voteIgnored:
+            if let answer = fact.voteAnswer { classify(answer) }
+        case .voteCounted: topic = fact.voteCount?.isPreVote == true ? .asksFirst : .campaigns
         case .campaignRefused:
             topic = .startsNoElection
-            playing = .exactly(.refusal)
+            playing = .always
         case .timerReset, .quorumChecked, .earlierRequestRejected: break
         }
     }
 
-    private mutating func classify(takingRole role: Role) {
-        playing = .exactly(role == .leader ? .victory : role == .candidate ? .campaign : .preVote)
+    private mutating func classify(_ answer: VoteAnswer) {
+        topic =
+            switch answer.verdict {
+            case .granted: answer.isPreVote ? .asksFirst : .campaigns
+            case .refused(.staleTerm): .oldTerm
+            case .refused(.alreadyVoted): .votedAlready
+            case .refused(.knowsLeader): .knowsLeader
+            case .refused(.logBehind): .logBehind
+            case .ignored: .ignores
+            }
+        // The vote or the victory that explains these two has been told.
+        playing = topic == .votedAlready || topic == .knowsLeader ? .never : .always
+    }
+
+    private mutating func classifyNewRole() {
+        playing = .always
         isTurningPoint = true
     }
 
@@ -180,12 +182,12 @@ struct NewsKind {
         case .leader:
             let isUnheard: Bool = change.reason == .quorumInactive
             topic = isUnheard ? .unheard : change.reason == .removed ? .lostVote : .stepsDown
-            playing = .exactly(.stepDown)
+            playing = .always
         case .candidate where change.reason == .voteLost: topic = .cannotWin
         case .preCandidate where change.reason == .voteLost:
             topic = .couldNotWin
             // The refusals of a pre-vote are no stops, so its defeat stands for them.
-            playing = .exactly(.refusal)
+            playing = .always
         case .candidate, .preCandidate: topic = change.leader == .none ? .givesUp : .followsAnother
         case .follower: break
         }
@@ -196,13 +198,13 @@ struct NewsKind {
         case .commitBeyondLog: topic = .lacksCommitted
         case .conflictTruncated:
             topic = .deletes
-            playing = .exactly(.deletion)
+            playing = .always
             isTurningPoint = true
-        case .appendRejected(_, let ours, _, _):
-            topic = ours.term == 0 ? .rejects : .rejectsTerm
+        case .appendRejected:
+            topic = event.rejectedAppend?.ownTerm == nil ? .rejects : .rejectsTerm
             // Outside a repair, one request has merely overtaken another.
             let isOvertaken: Bool = event.milestone == nil && event.kind.isHarmlessRefusal
-            playing = .exactly(isOvertaken ? nil : .rejection)
+            playing = isOvertaken ? .never : .always
         case .appendAccepted, .appendBelowCommit, .commitLearned: break
         }
     }
@@ -212,7 +214,7 @@ struct NewsKind {
         case .commitAdvanced:
             topic = .commits
             let isOnlyCompaction = event.milestone == .compactionCommitted && event.request == 0
-            playing = .exactly(isOnlyCompaction ? nil : .commit)
+            playing = isOnlyCompaction ? .never : .always
         case .commitHeldBack: topic = .heldBack
         case .proposalAppended: topic = .pending
         case .proposalDropped: topic = .refusesCommand

@@ -44,22 +44,25 @@ package struct CommentaryFormatter: Localizing {
     private func ownSentence(_ main: MainEvent, in world: Simulation) -> String? {
         let node: NodeID = main.event.node
         // A leader's row says why it steps down.
-        if let deed = main.event.kind.deed, deed != .stepDown {
+        if let deed = main.event.deed, deed != .stepDown {
             return deed.sentence(by: main.nodes, l10n)
         }
-        switch main.event.kind {
-        case .fact(.follower(.appendRejected(_, _, _, let leader))):
+        if let leader = main.event.rejectedAppend?.leader {
             return say(
                 "playback.rejects",
                 ["node": node, "leader": leader, "kind": l10n.name(MessageKind.append)])
+        }
+        if let entries = main.event.deletion?.entries {
+            return say(
+                "playback.deletes", count: entries.count,
+                ["node": node, "index": entries.upperBound])
+        }
+        switch main.event.kind {
         // The rivals may have started too closely together to be told.
         case .termLost(let term, let tally) where tally.isFinal:
             return say(tally.isSplit ? "playback.splitVote" : "playback.termLost", ["term": term])
-        case .fact(.follower(.conflictTruncated(_, let first, let last, _))):
-            return say(
-                "playback.deletes", count: last - first.index + 1, ["node": node, "index": last])
         case .client(.answered(_, .notLeader)): return say("playback.notLeader", ["node": node])
-        case .loop(.applied) where main.kind == .stage(.appliedByFollowers):
+        case .loop(.applied) where main.event.milestone == .appliedByFollowers:
             return world.entry(of: main.event).map {
                 say(
                     "playback.applied", count: main.nodes.count,

@@ -8,7 +8,7 @@ extension History {
     /// later votes arrive first. Playback tells only one vote, so that should be one that counts.
     func isVoteTooLate(in move: [Event]) -> Bool {
         guard world.access != nil, let vote = move.last(where: { $0.milestone == .voteGranted }),
-            case .vote(let candidate, let term)? = vote.kind.deed,
+            case .vote(let candidate, let term)? = vote.deed,
             let campaign = world.campaigns.latest(of: candidate), campaign.term == term,
             !campaign.votes.granted.contains(vote.node)
         else { return false }
@@ -16,10 +16,8 @@ extension History {
         var winsWithout = false
         forecast(limit: Self.electionMoves) { later in
             for event in later where event.node == candidate {
-                if case .fact(.election(.voteCounted(vote.node, _, _, _, _, _))) = event.kind {
-                    return false
-                }
-                guard case .fact(.election(.roleChanged(let change))) = event.kind else { continue }
+                if event.voteCount?.voter == vote.node { return false }
+                guard let change = event.roleChange else { continue }
                 winsWithout = change.to == .leader
                 return false
             }

@@ -7,8 +7,8 @@ struct MainEventFinder: Sendable {
     let rules: RuleSet
 
     private var hasWorkload: Bool
-    /// The last event of each kind that was told since the last action.
-    private var told: [MainEvent.Kind: Event] = [:]
+    /// The last event of each sort that was told since the last action.
+    private var told: [News.Sort: Event] = [:]
 
     init(in world: Simulation) {
         heartbeatInterval = world.options.tick * world.options.heartbeat
@@ -26,7 +26,7 @@ struct MainEventFinder: Sendable {
             hasWorkload = clients > 0
         }
         guard !isRepetition(found) else { return .nothing }
-        told[found.kind] = found.event
+        if !found.isAction { told[found.sort] = found.event }
         latest = found
         return .new
     }
@@ -42,8 +42,8 @@ struct MainEventFinder: Sendable {
     }
 
     private func isRepetition(_ found: MainEvent) -> Bool {
-        let changesLeader: Bool = found.kind == .victory || found.kind == .stepDown
-        guard !changesLeader, let last = told[found.kind] else { return false }
+        let changesLeader: Bool = found.sort == .role(.leader) || found.event.deed == .stepDown
+        guard !changesLeader, let last = told[found.sort] else { return false }
         let isAboutAnotherRequest: Bool =
             found.event.request != 0 && found.event.request != last.request
         return !isAboutAnotherRequest && found.event.time < last.time + heartbeatInterval

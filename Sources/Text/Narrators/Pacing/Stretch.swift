@@ -137,12 +137,9 @@ package struct Stretch: Sendable {
 
     private mutating func followMessages(in move: [Event]) {
         for event in move {
-            switch event.kind {
-            case .network(.sent(let number, _, _)): inFlight.insert(number)
-            case .network(.delivered(let number, _, _)), .network(.lost(let number, _, _, _, _)):
-                inFlight.remove(number)
-            default: break
-            }
+            if case .network(.sent(let number, _, _)) = event.kind { inFlight.insert(number) }
+            if case .network(.delivered(let number, _, _)) = event.kind { inFlight.remove(number) }
+            if let lost = event.lostMessage { inFlight.remove(lost.number) }
         }
     }
 

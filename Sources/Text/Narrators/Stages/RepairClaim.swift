@@ -10,15 +10,14 @@ package enum RepairClaim: Sendable {
 
     /// - Returns: nil if the event's stage is over.
     init?(_ event: Event, in world: Simulation) {
-        if case .fact(.follower(.appendAccepted(_, let last, let count, let leader, true))) =
-            event.kind
-        {
+        if let append = event.acceptedAppend, append.isMatch {
+            let (last, leader) = (append.last, append.leader)
             let isAcknowledged = world.indexes(of: event.node, at: leader)?.match ?? 0 >= last.index
-            guard count > 0, !isAcknowledged || world.now == event.time,
+            guard let entries = append.appended, !isAcknowledged || world.now == event.time,
                 world.state(of: event.node).isUp,
                 world.has(last, at: event.node), world.has(last, at: leader)
             else { return nil }
-            self = .appended(event.node, last.index - count + 1...last.index, leader: leader)
+            self = .appended(event.node, entries, leader: leader)
             return
         }
         guard let probe = world.latestProbe, probe.event == event.number,

@@ -75,12 +75,13 @@ package enum StageClaim: Sendable {
     }
 
     private static func commit(learnedIn event: Event, _ world: Simulation) -> StageClaim? {
-        guard case .fact(.follower(.commitLearned(_, let to, _, _, let from, let by))) = event.kind,
+        guard let commit = event.learnedCommit,
             let request = world.userRequest(of: event),
-            let entry = world.entry(of: event)?.position, entry.index <= to,
+            let entry = world.entry(of: event)?.position, entry.index <= commit.index,
             world.state(of: event.node).isUp, world.has(entry, at: event.node)
         else { return nil }
-        return .commitLearned(request, entry, by: event.node, from: from, in: by)
+        return .commitLearned(
+            request, entry, by: event.node, from: commit.leader, in: commit.message)
     }
 
     private static func snapshot(after event: Event, _ world: Simulation) -> StageClaim? {

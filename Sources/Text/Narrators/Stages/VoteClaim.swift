@@ -9,18 +9,18 @@ package struct VoteClaim: Sendable {
 
     /// - Returns: nil unless the news is another node's vote, and is still the latest about it.
     init?(_ news: HeadlineEvent, in world: Simulation) {
-        switch news.event.kind {
-        case .fact(.election(.voteGranted(_, _, let term, let candidate, false)))
-        where world.campaigns.latest(of: candidate)?.term == term:
+        let record: Campaign? = world.campaigns.latest(of: news.subject)
+        if let answer = news.event.voteAnswer, answer.isVote, record?.term == answer.term {
             (voter, isCounted) = (news.event.node, false)
-        case .fact(.election(.voteCounted(let node, true, _, let grants, _, false)))
-        where !news.event.isRepeat
-            && world.campaigns.latest(of: news.subject)?.votes.granted == grants:
-            (voter, isCounted) = (node, true)
-        default: return nil
+        } else if let count = news.event.voteCount, count.isGranted, !count.isPreVote,
+            !news.event.isRepeat, record?.votes.granted == count.grants
+        {
+            (voter, isCounted) = (count.voter, true)
+        } else {
+            return nil
         }
         guard voter != news.subject, let progress = CampaignProgress(of: news.subject, in: world),
-            let ballot = world.campaigns.latest(of: news.subject)?[voter], ballot.answer == .yes,
+            let ballot = record?[voter], ballot.answer == .yes,
             progress.grants.contains(voter) == isCounted,
             isCounted || ballot.stage == .decided || ballot.stage == .reply(.inFlight)
         else { return nil }

@@ -23,14 +23,11 @@ package struct StopSubject: Sendable {
 extension Event {
     /// The node whose campaign it is about.
     package var candidate: NodeID? {
-        switch kind {
-        case .fact(.election(.voteGranted(_, _, _, let candidate, _))),
-            .fact(.election(.voteRefused(_, _, _, let candidate, _, _, _))),
-            .fact(.election(.voteIgnored(let candidate, _, _, _, _))),
-            .observed(.voted(let candidate, _)):
-            candidate
-        case .network(.lost(_, _, _, let candidate, _)): candidate
-        case .fact(.election(.roleChanged(let change))) where change.isStepDown: change.cause
+        if let answer = voteAnswer { return answer.candidate }
+        if let lost = lostMessage { return lost.to }
+        if let change = roleChange, change.isStepDown { return change.cause }
+        return switch kind {
+        case .observed(.voted(let candidate, _)): candidate
         case .fact(.election), .observed(.became): node
         default: nil
         }

@@ -346,37 +346,46 @@ struct StoryActionBuilder: Localizing {
         }
     }
 
+    private var isPreVoteTold: Bool { context.isAbout(.preVoteChangesNothing) }
+
+    private func action(of answer: VoteAnswer, at node: NodeID) -> StoryAction {
+        let (candidate, term) = (answer.candidate, answer.term)
+        switch answer.verdict {
+        case .granted where answer.isPreVote:
+            return StoryAction(
+                "wouldVote", ["other": candidate, "term": term], isAside: !isPreVoteTold)
+        case .granted where !answer.candidateLast.isUpToDate(with: answer.voterLast):
+            return StoryAction(
+                "votesForWorse",
+                [
+                    "other": candidate, "theirs": phrases.end(ofLog: answer.candidateLast),
+                    "ours": phrases.end(ofLog: answer.voterLast),
+                ])
+        case .granted:
+            return StoryAction(
+                "votes", ["other": candidate, "term": term], isAside: !context.isAboutVotes)
+        case .refused(let reason):
+            let chosen = l10n.name(answer.rival, by: node)
+            let why = say(
+                .member("\(reason)", of: "tale.because"), ["other": candidate, "vote": chosen])
+            return StoryAction(
+                answer.isPreVote ? "wouldRefuse" : "refuses",
+                ["other": candidate, "term": term, "reason": why], claim: .refusal(candidate, term))
+        case .ignored:
+            let isLeader: Bool = answer.rival == node
+            return StoryAction(
+                isLeader ? "ignoresAsLeader" : "ignores", ["other": candidate],
+                claim: .lease(isOwn: isLeader))
+        }
+    }
+
     private func action(of fact: ElectionFact, at node: NodeID) -> StoryAction? {
-        let isPreVoteTold = context.isAbout(.preVoteChangesNothing)
         switch fact {
         case .roleChanged(let change) where change.to == .preCandidate:
             return StoryAction("asksFirst", ["term": change.term + 1], isAside: !isPreVoteTold)
         case .roleChanged(let change): return action(of: change, at: node)
-        case .voteGranted(_, _, let term, let candidate, true):
-            return StoryAction(
-                "wouldVote", ["other": candidate, "term": term], isAside: !isPreVoteTold)
-        case .voteGranted(let theirs, let ours, let term, let candidate, _):
-            guard theirs.isUpToDate(with: ours) else {
-                return StoryAction(
-                    "votesForWorse",
-                    [
-                        "other": candidate, "theirs": phrases.end(ofLog: theirs),
-                        "ours": phrases.end(ofLog: ours),
-                    ])
-            }
-            return StoryAction(
-                "votes", ["other": candidate, "term": term], isAside: !context.isAboutVotes)
-        case .voteRefused(_, _, let term, let candidate, let vote, let reason, let isPreVote):
-            let chosen = l10n.name(vote, by: node)
-            let why = say(
-                .member("\(reason)", of: "tale.because"), ["other": candidate, "vote": chosen])
-            return StoryAction(
-                isPreVote ? "wouldRefuse" : "refuses",
-                ["other": candidate, "term": term, "reason": why], claim: .refusal(candidate, term))
-        case .voteIgnored(let candidate, _, let leader, _, _):
-            return StoryAction(
-                leader == node ? "ignoresAsLeader" : "ignores", ["other": candidate],
-                claim: .lease(isOwn: leader == node))
+        case .voteGranted, .voteRefused, .voteIgnored:
+            return fact.voteAnswer.map { action(of: $0, at: node) }
         case .quorumChecked(let active, let isQuorum):
             let others = active.subtracting([node])
             let counted =

@@ -19,8 +19,7 @@ struct StoryNarrator: Localizing {
         var moments: [StoryMoment] = []
         var reported: Set<String> = []
         for (event, action) in actions(of: events, before, after) {
-            let node =
-                if case .network(.lost(_, _, _, let to, _)) = event.kind { to } else { event.node }
+            let node = event.lostMessage?.to ?? event.node
             let text = sentence(action, by: [node])
             let single = StoryMoment.NodeAction(
                 node: node, action: action,
@@ -68,13 +67,10 @@ struct StoryNarrator: Localizing {
                 guard world.step(into: &trace) else { break }
                 trace.removeAll()
             }
-            switch event.kind {
-            case .network(.delivered(let number, .append, _)),
-                .network(.lost(let number, .append, _, _, _)):
-                appends[event.number] = earlier.network.flight(number)?.message
-            case .fact(.election(.voteCounted(_, _, _, let grants, _, _))): context.grants = grants
-            default: break
+            if let message = event.transit, message.kind == .append {
+                appends[event.number] = earlier.network.flight(message.number)?.message
             }
+            if let count = event.voteCount { context.grants = count.grants }
             context.isEnding =
                 context.isStory && after.violation != nil && event.step == after.steps
             context.append = appends[event.number] ?? appends[event.cause]

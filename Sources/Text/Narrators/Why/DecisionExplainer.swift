@@ -61,11 +61,13 @@ package struct DecisionExplainer: Localizing {
         say("why.ofNeeds", count: nodes.count, ["voters": quorum.voters.count, "ofVoters": needed])
     }
 
-    private func step(_ fact: ElectionFact) -> WhyStep {
-        switch fact {
-        case .roleChanged(let change): return step(change)
-        case .voteGranted(let theirs, let ours, _, let candidate, let isPreVote):
-            let act = isPreVote ? say("why.wouldVote") : say("why.votes")
+    /// - Returns: nil if the voter has ignored the request.
+    private func step(_ answer: VoteAnswer) -> WhyStep? {
+        let (candidate, term) = (answer.candidate, answer.term)
+        let (theirs, ours) = (answer.candidateLast, answer.voterLast)
+        switch answer.verdict {
+        case .granted:
+            let act = answer.isPreVote ? say("why.wouldVote") : say("why.votes")
             // A node with a bug may vote for a log that is behind.
             let outcome = say(
                 theirs == ours
@@ -73,36 +75,46 @@ package struct DecisionExplainer: Localizing {
                     : theirs.isUpToDate(with: ours) ? "why.logIsNewer" : "why.logIsBehindYet",
                 ["candidate": candidate, "node": node, "act": act])
             return WhyStep(comparison(theirs, ours), outcome)
-        case .voteRefused(let theirs, let ours, let term, let candidate, let other, let reason, _):
-            switch reason {
-            case .logBehind:
-                return WhyStep(
-                    comparison(theirs, ours),
-                    say("why.logIsBehindNo", ["candidate": candidate, "node": node]))
-            case .alreadyVoted:
-                return WhyStep(
-                    say("why.vote", ["other": other, "candidate": candidate]),
-                    say(
-                        "why.votedAlready",
-                        ["node": node, "vote": l10n.name(other, by: node), "term": term])
-                        + ": " + say("why.oneVoteATerm"))
-            case .knowsLeader:
-                return WhyStep(
-                    say("why.leader", ["other": other]), say("why.termHasItsLeader", ["term": term])
-                )
-            case .staleTerm:
-                return WhyStep(say("why.termIsOver", ["term": term]), say("why.noVoteInAn"))
-            }
+        case .refused(.logBehind):
+            return WhyStep(
+                comparison(theirs, ours),
+                say("why.logIsBehindNo", ["candidate": candidate, "node": node]))
+        case .refused(.alreadyVoted):
+            return WhyStep(
+                say("why.vote", ["other": answer.rival, "candidate": candidate]),
+                say(
+                    "why.votedAlready",
+                    ["node": node, "vote": l10n.name(answer.rival, by: node), "term": term])
+                    + ": " + say("why.oneVoteATerm"))
+        case .refused(.knowsLeader):
+            return WhyStep(
+                say("why.leader", ["other": answer.rival]),
+                say("why.termHasItsLeader", ["term": term]))
+        case .refused(.staleTerm):
+            return WhyStep(say("why.termIsOver", ["term": term]), say("why.noVoteInAn"))
+        case .ignored: return nil
+        }
+    }
+
+    private func step(_ count: VoteCount) -> WhyStep {
+        let noes =
+            count.refusals.isEmpty ? "" : say("why.no", ["refusals": l10n.list(count.refusals)])
+        return WhyStep(
+            tally(count.grants), say("why.yes", ["grants": l10n.list(count.grants), "noes": noes]))
+    }
+
+    private func step(_ fact: ElectionFact) -> WhyStep {
+        switch fact {
+        case .roleChanged(let change): return step(change)
+        case .voteGranted, .voteRefused, .voteCounted:
+            return fact.voteAnswer.flatMap(step) ?? fact.voteCount.map(step)
+                ?? plainStep(.election(fact))
         case .voteIgnored(let candidate, _, let leader, let ticksLeft, _):
             return WhyStep(
                 say("why.leaseTicks", ["ticksLeft": ticksLeft]),
                 say(
                     "why.stillCountsOnAnd",
                     ["node": node, "leader": leader, "candidate": candidate]))
-        case .voteCounted(_, _, _, let grants, let refusals, _):
-            let noes = refusals.isEmpty ? "" : say("why.no", ["refusals": l10n.list(refusals)])
-            return WhyStep(
-                tally(grants), say("why.yes", ["grants": l10n.list(grants), "noes": noes]))
         case .earlierRequestRejected(let voter, let term, let isCounted):
             return WhyStep(
                 say("why.earlierRequest", ["term": term]),

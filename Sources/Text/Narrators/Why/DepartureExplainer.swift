@@ -38,7 +38,7 @@ package struct DepartureExplainer: Localizing {
         case .fact(let fact):
             world.node(event.node).flatMap { note(on: fact, at: $0.peer(access).raft) }
                 ?? note(on: fact)
-        case .network(.lost(_, let kind, _, _, _)) where kind == .vote || kind == .voteResponse:
+        case .network(.lost) where [.vote, .voteResponse].contains(event.lostMessage?.kind):
             rules == .paper && !world.options.resend ? say("departure.noRetry") : nil
         case .timer(.heartbeatDue) where !world.follows(.emptyAppendHeartbeats),
             .network(.delivered(_, .heartbeat, _)):
@@ -64,9 +64,10 @@ package struct DepartureExplainer: Localizing {
     }
 
     private func note(on fact: Fact) -> String? {
-        switch fact {
-        case .election(.voteRefused(_, _, _, _, _, .knowsLeader, false)):
-            say("departure.knowsLeader")
+        if let answer = fact.voteAnswer, answer.refusal == .knowsLeader, !answer.isPreVote {
+            return say("departure.knowsLeader")
+        }
+        return switch fact {
         case .election(.campaignRefused(.snapshotPending)),
             .election(.campaignRefused(.changePending)):
             say("departure.electionWaits")
@@ -94,16 +95,19 @@ package struct DepartureExplainer: Localizing {
 
     /// The notes that depend on the state of the node after its decision.
     private func note(on fact: Fact, at raft: Raft) -> String? {
-        switch fact {
+        if let answer = fact.voteAnswer {
+            let comparesLogs: Bool = answer.verdict == .granted || answer.refusal == .logBehind
+            let members: NodeSet = raft.configuration.members
+            let isOutsider: Bool = !members.isEmpty && !members.contains(answer.candidate)
+            guard comparesLogs, !answer.isPreVote, isOutsider else { return nil }
+            return raft.options.protectsLeader ? nil : say("departure.notSticky")
+        }
+        return switch fact {
         case .leader(.proposalAppended) where raft.countsUnwritten: say("departure.ownMatch")
         case .membership(.changeRefused(_, .pending, let pending, let applied))
         where pending <= raft.log.entries.lastIndex
             && raft.lastChange(after: applied, through: pending) == nil:
             say("departure.firstChange")
-        case .election(.voteGranted(_, _, _, let candidate, false)),
-            .election(.voteRefused(_, _, _, let candidate, _, .logBehind, false)):
-            raft.configuration.members.contains(candidate) || raft.configuration.members.isEmpty
-                || raft.options.protectsLeader ? nil : say("departure.notSticky")
         default: nil
         }
     }

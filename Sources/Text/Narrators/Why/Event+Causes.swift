@@ -2,10 +2,6 @@ import RaftSim
 
 /// The kinds of events that a search for a cause looks for.
 extension Event {
-    package var roleChange: RoleChange? {
-        if case .fact(.election(.roleChanged(let change))) = kind { change } else { nil }
-    }
-
     var raisesTerm: Bool { roleChange.map { $0.term > $0.oldTerm } == true }
 
     var mayLoseState: Bool {
@@ -24,20 +20,18 @@ extension Event {
 
     /// The number of the cut or crash that lost a message; otherwise the event's own number.
     var onset: Int {
-        guard case .network(.lost(_, _, _, _, let loss)) = kind, cause > 0 else { return number }
-        return loss == .linkCut || loss == .receiverDown ? cause : number
+        guard let reason = lostMessage?.reason, cause > 0 else { return number }
+        return reason == .linkCut || reason == .receiverDown ? cause : number
     }
 
     /// Whether a voter refuses or ignores a candidate, or the request or the reply is lost.
     func withholds(_ voter: NodeID, from candidate: NodeID) -> Bool {
-        switch kind {
-        case .network(.lost(_, let kind, let from, let to, _)) where kind.isAboutVotes:
-            return (kind.isResponse ? (to, from) : (from, to)) == (candidate, voter)
-        case .fact(.election(.voteRefused(_, _, _, candidate, _, _, _))),
-            .fact(.election(.voteIgnored(candidate, _, _, _, _))):
-            return node == voter
-        default: return false
+        if let lost = lostMessage, lost.kind.isAboutVotes {
+            let ends = lost.kind.isResponse ? (lost.to, lost.from) : (lost.from, lost.to)
+            return ends == (candidate, voter)
         }
+        guard let answer = voteAnswer, answer.verdict != .granted else { return false }
+        return answer.candidate == candidate && node == voter
     }
 
     /// The message that is held or delayed.
@@ -56,10 +50,7 @@ extension Event {
     }
 
     package func commits(_ index: LogIndex) -> Bool {
-        guard case .fact(.leader(.commitAdvanced(let from, let to, _, _))) = kind else {
-            return false
-        }
-        return from < index && index <= to.index
+        commitAdvance?.entries?.contains(index) == true
     }
 
     var mayResetTimer: Bool {
@@ -73,7 +64,7 @@ extension Event {
     }
 
     package func castsVote(at voter: NodeID, in term: Term) -> Bool {
-        if case .fact(.election(.voteGranted(_, _, term, _, false))) = kind { return node == voter }
+        if let answer = voteAnswer { return answer.isVote && answer.term == term && node == voter }
         if case .observed(.voted(_, term)) = kind { return node == voter }
         return node == voter && roleChange.map { $0.to == .candidate && $0.term == term } == true
     }

@@ -31,10 +31,7 @@ extension ReasonExplainer {
         }
         let loss = origin(of: entry, upTo: end).flatMap { origin in
             last(after: origin.event, end) {
-                guard case .network(.lost(_, _, node, event.node, _)) = $0.kind else {
-                    return false
-                }
-                return true
+                $0.lostMessage?.from == node && $0.lostMessage?.to == event.node
             }
         }
         let sentence = say(
@@ -90,7 +87,7 @@ extension ReasonExplainer {
     /// The cut or the crash behind a lost message. One that didn't have the entry, such as a
     /// heartbeat, only shows that the leader couldn't get through.
     private func fault(behind lost: Event, unlessItCovers entry: Position) -> Event? {
-        guard case .network(.lost(let number, _, _, _, _)) = lost.kind else { return nil }
+        guard let number = lost.lostMessage?.number else { return nil }
         let moves: Int = move(of: lost)
         let flight: Flight? =
             world(after: moves - 1).network.flight(number)
@@ -144,9 +141,9 @@ extension ReasonExplainer {
             }
         case .fact(.messageIgnored(let kind, let from, _, _, _)) where kind.isFromLeader:
             return event.node == node && world(after: move).has(entry, at: from)
-        case .fact(.follower(.appendRejected(_, _, _, let from))):
-            return event.node == node && world(after: move).has(entry, at: from)
-        default: return false
+        default:
+            guard let leader = event.rejectedAppend?.leader else { return false }
+            return event.node == node && world(after: move).has(entry, at: leader)
         }
     }
 }

@@ -64,8 +64,8 @@ extension ReasonExplainer {
             $0.message.kind == .snapshot && [$0.message.from, $0.message.to] == ends
         }.map(\.number)
         return last(after: start, end) { event in
-            if case .network(.lost(_, .snapshot, let from, let to, _)) = event.kind {
-                return [from, to] == ends
+            if let lost = event.lostMessage, lost.kind == .snapshot {
+                return [lost.from, lost.to] == ends
             }
             return inFlight.contains(event.postpones)
         }
@@ -84,7 +84,7 @@ extension ReasonExplainer {
         }
         guard let previous, let message = previous.sentChunk?.message else { return nil }
         let loss = last(after: previous, end) { later in
-            if case .network(.lost(message, _, _, _, _)) = later.kind { return true }
+            if later.lostMessage?.number == message { return true }
             // A receiver keeps the chunks only in its memory.
             return later.node == chunk.receiver && later.mayLoseState
         }

@@ -131,8 +131,8 @@ extension ReasonExplainer {
         let failures = missingVotes(of: candidate, since: start.event, end)
         // The candidate may also have crashed, or have won and failed to reach the node.
         let interruption = last(after: start.event, end) { event in
-            if case .network(.lost(_, let kind, candidate, node, _)) = event.kind {
-                return kind.isFromLeader
+            if let lost = event.lostMessage, (lost.from, lost.to) == (candidate, node) {
+                return lost.kind.isFromLeader
             }
             return event.node == candidate && event.stops
         }
@@ -171,13 +171,10 @@ extension ReasonExplainer {
     /// Whether a refusal or a loss belongs to an earlier campaign than the one that `start` began.
     private func isStale(_ event: Event, since start: Event) -> Bool {
         guard let term = start.roleChange?.term else { return false }
-        switch event.kind {
-        case .fact(.election(.voteRefused(_, _, let asked, _, _, _, _))): return asked < term
-        case .network(.lost(let id, _, _, _, _)):
-            let sent = world(after: move(of: event) - 1).network.flight(id)?.message.term ?? 0
-            return sent > 0 && sent < term
-        default: return false
-        }
+        if let answer = event.voteAnswer { return answer.refusal != nil && answer.term < term }
+        guard let lost = event.lostMessage else { return false }
+        let flight: Flight? = world(after: move(of: event) - 1).network.flight(lost.number)
+        return flight.map { $0.message.term > 0 && $0.message.term < term } ?? false
     }
 
     func endsLeadership(of node: NodeID, _ event: Event) -> Bool {

@@ -27,50 +27,64 @@ package struct ReasonExplainer: Localizing {
     package func reason(for event: Event, leadingTo effect: Event? = nil) -> Reason? {
         guard history.world.source != .log else { return nil }
         // Whichever message completed the majority, the chain of a commit is about its entry.
-        if case .fact(.leader(.commitAdvanced(_, let entry, _, _)))? = effect?.kind {
-            return creation(of: entry, before: event)
-        }
+        if let entry = effect?.commitAdvance?.last { return creation(of: entry, before: event) }
         return forgottenVote(event) ?? refusal(event) ?? loss(event) ?? replication(event)
             ?? origin(ofSnapshotIn: event) ?? resend(event) ?? silence(before: event)
     }
 
     var finder: CauseFinder { CauseFinder { history.event(numbered: $0)?.event } }
 
-    func refusal(_ event: Event) -> Reason? {
-        switch event.kind {
-        case .fact(.election(.voteRefused(let theirs, _, _, let candidate, _, .logBehind, _))):
+    private func refusal(_ answer: VoteAnswer, at event: Event) -> Reason? {
+        switch answer.refusal {
+        case .logBehind:
             // The candidate may have received the entry since it asked.
             let asked = finder.cause(of: event).sent ?? event
             guard let log = log(at: event) else { return nil }
+            let theirs: Position = answer.candidateLast
             let index = (log.base.index..<log.lastIndex).partitioningIndex {
                 (log.term(at: $0) ?? 0, $0) > (theirs.term, theirs.index)
             }
-            return reason(why: candidate, lacks: index, of: log, at: asked)
-        case .fact(.follower(.appendRejected(let previous, _, _, let leader))):
-            guard let ours = log(at: event), let theirs = log(of: leader, at: event),
-                theirs.matches(previous)
-            else { return nil }
-            // An older gap in the log only matters if nothing kept this very entry away.
-            let direct = reason(why: event.node, lacks: previous.index, of: theirs, at: event)
-            if direct?.event != nil { return direct }
-            let index = (theirs.base.index..<previous.index).partitioningIndex {
-                $0 > ours.base.index && ours.term(at: $0) != theirs.term(at: $0)
-            }
-            return reason(why: event.node, lacks: index, of: theirs, at: event)
-        case .fact(.election(.voteRefused(_, _, let term, _, _, .alreadyVoted, false))):
+            return reason(why: answer.candidate, lacks: index, of: log, at: asked)
+        case .alreadyVoted where !answer.isPreVote:
             return reason(say("why.reason.voted", ["node": event.node]), for: event) {
-                $0.castsVote(at: event.node, in: term)
+                $0.castsVote(at: event.node, in: answer.term)
             }
-        case .fact(.election(.voteRefused(_, _, let term, _, _, .knowsLeader, false))):
+        case .knowsLeader where !answer.isPreVote:
             return reason(say("why.reason.knowsLeader", ["node": event.node]), for: event) {
-                $0.roleChange.map { $0.to == .leader && $0.term == term } == true
+                $0.roleChange.map { $0.to == .leader && $0.term == answer.term } == true
             }
-        case .fact(.election(.voteRefused(_, _, _, _, _, .staleTerm, _))),
-            .fact(.messageIgnored(_, _, _, _, .staleTerm)),
-            .fact(.messageIgnored(_, _, _, _, .staleLeaderTold)):
-            return reason(say("why.reason.laterTerm", ["node": event.node]), for: event) {
-                $0.node == event.node && $0.raisesTerm
-            }
+        case .staleTerm: return laterTerm(at: event)
+        case .alreadyVoted, .knowsLeader, nil: return nil
+        }
+    }
+
+    private func refusal(_ rejection: RejectedAppend, at event: Event) -> Reason? {
+        let previous: Position = rejection.previous
+        guard let ours = log(at: event), let theirs = log(of: rejection.leader, at: event),
+            theirs.matches(previous)
+        else { return nil }
+        // An older gap in the log only matters if nothing kept this very entry away.
+        let direct = reason(why: event.node, lacks: previous.index, of: theirs, at: event)
+        if direct?.event != nil { return direct }
+        let index = (theirs.base.index..<previous.index).partitioningIndex {
+            $0 > ours.base.index && ours.term(at: $0) != theirs.term(at: $0)
+        }
+        return reason(why: event.node, lacks: index, of: theirs, at: event)
+    }
+
+    private func laterTerm(at event: Event) -> Reason? {
+        reason(say("why.reason.laterTerm", ["node": event.node]), for: event) {
+            $0.node == event.node && $0.raisesTerm
+        }
+    }
+
+    func refusal(_ event: Event) -> Reason? {
+        if let answer = event.voteAnswer { return refusal(answer, at: event) }
+        if let rejection = event.rejectedAppend { return refusal(rejection, at: event) }
+        switch event.kind {
+        case .fact(.messageIgnored(_, _, _, _, let why))
+        where why == .staleTerm || why == .staleLeaderTold:
+            return laterTerm(at: event)
         case .termLost(let term, let tally):
             // The last vote to go missing decides nothing if no candidate could have won anyway.
             let (end, candidates) = (move(of: event), tally.results.map(\.candidate))
@@ -117,16 +131,15 @@ package struct ReasonExplainer: Localizing {
     }
 
     func loss(_ event: Event) -> Reason? {
-        guard case .network(.lost(_, _, let from, let to, let loss)) = event.kind else {
-            return nil
-        }
+        guard let lost = event.lostMessage else { return nil }
+        let (from, to) = (lost.from, lost.to)
         let end = move(of: event)
-        switch loss {
+        switch lost.reason {
         case .chance, .damaged:
             func rate(after move: Int) -> Int {
                 let world = world(after: move)
                 let (link, all) = (world.network[from, to].faults, world.options)
-                return loss == .chance ? link.loss ?? all.loss : link.corrupt ?? all.corrupt
+                return lost.reason == .chance ? link.loss ?? all.loss : link.corrupt ?? all.corrupt
             }
             let setting = history.lastEvent(upTo: end) {
                 $0.kind.changesSettings && rate(after: move(of: $0)) > rate(after: move(of: $0) - 1)
@@ -164,24 +177,30 @@ package struct ReasonExplainer: Localizing {
 
     /// A heartbeat often triggers these events, and its own chain would lead to the last election.
     private func replication(_ event: Event) -> Reason? {
+        if let commit = event.commitAdvance {
+            guard commit.last.term == commit.term, history.world.source.isAttached else {
+                return nil
+            }
+            return delay(ofCommitting: commit.last.index, at: event)
+        }
+        if let deletion = event.deletion {
+            return reason(why: deletion.leader, lacks: deletion.first, at: event)
+        }
+        if let append = event.acceptedAppend, append.appended != nil {
+            return creation(of: append.last, before: event)
+        }
+        if let index = event.learnedCommit?.index {
+            guard finder.cause(of: event).event?.commits(index) != true else { return nil }
+            return reason(say("why.reason.committed", ["index": index]), for: event) {
+                $0.commits(index)
+            }
+        }
         switch event.kind {
         case .fact(.snapshot(.snapshotChosen(let peer, _, let next, let compacted))),
             .fact(.snapshot(.snapshotUnavailable(let peer, let next, let compacted))):
             return next <= compacted ? reason(why: peer, needs: compacted, at: event) : nil
         case .network(.sent(_, .snapshot, let peer)) where history.world.source.isAttached:
             return log(at: event).flatMap { reason(why: peer, needs: $0.base.index, at: event) }
-        case .fact(.leader(.commitAdvanced(_, let entry, let term, _)))
-        where entry.term == term && history.world.source.isAttached:
-            return delay(ofCommitting: entry.index, at: event)
-        case .fact(.follower(.conflictTruncated(let leader, let entry, _, _))):
-            return reason(why: leader, lacks: entry, at: event)
-        case .fact(.follower(.appendAccepted(_, let last, 1..., _, _))):
-            return creation(of: last, before: event)
-        case .fact(.follower(.commitLearned(_, let index, _, _, _, _))):
-            guard finder.cause(of: event).event?.commits(index) != true else { return nil }
-            return reason(say("why.reason.committed", ["index": index]), for: event) {
-                $0.commits(index)
-            }
         case .timer(.heartbeatDue) where event.cause == 0:
             return reason(say("why.reason.leads", ["node": event.node]), for: event) {
                 $0.node == event.node && $0.roleChange?.to == .leader

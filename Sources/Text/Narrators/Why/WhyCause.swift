@@ -59,11 +59,11 @@ package struct CauseFinder {
         guard let cause = find(event.cause) else { return WhyCause(kind: .earlier) }
         // Whatever reset the timer last, the cause is the silence since then.
         if isTimeout { return WhyCause(kind: .timer, event: cause) }
-        if let transit = event.kind.transit, cause.kind.sendsMessage {
+        if let transit = event.transit, cause.kind.sendsMessage {
             return message(transit, sentWith: cause)
         }
         // A message that was queued until the end of a round has its arrival as the cause.
-        if !cause.kind.isLoss, let transit = cause.kind.transit, let sent = find(cause.cause) {
+        if !cause.kind.isLoss, let transit = cause.transit, let sent = find(cause.cause) {
             return message(transit, sentWith: sent)
         }
         // A crash, too, ends requests.
@@ -86,7 +86,7 @@ package struct CauseFinder {
         for number in (max(1, event.number - CauseFinder.searchLimit)..<event.number).reversed() {
             guard let former = find(number) else { return nil }
             let isThere = event.node == .none || event.node == former.node
-            if isThere, former.kind.decides(on: event.kind) { return former }
+            if isThere, former.decides(on: event.kind) { return former }
         }
         return nil
     }
@@ -137,6 +137,38 @@ extension EventRow {
     }
 }
 
+extension Event {
+    /// The message that this event delivers or loses. A loss may be caused by a cut or a crash.
+    var transit: (number: Int, kind: MessageKind, from: NodeID)? {
+        switch kind {
+        case .network(.delivered(let number, let kind, let from)): (number, kind, from)
+        case .transfer(.chunkDelivered(let number, _, _, let from)): (number, .snapshot, from)
+        default: lostMessage.map { ($0.number, $0.kind, $0.from) }
+        }
+    }
+
+    /// Whether this event can have decided `later`, an outcome that is only noticed afterward.
+    fileprivate func decides(on later: Event.Kind) -> Bool {
+        guard case .termLost(let term, _) = later else {
+            if case .fact(.snapshot(.snapshotUnavailable)) = kind { return true }
+            return false
+        }
+        if let lost = lostMessage { return lost.kind == .vote || lost.kind == .voteResponse }
+        if let answer = voteAnswer {
+            return answer.term == term && !answer.isPreVote && answer.verdict != .ignored
+        }
+        if let count = voteCount {
+            return count.term == term && !count.isPreVote && !count.isGranted
+        }
+        if let change = roleChange {
+            return change.term == term && change.to == .candidate
+                || change.oldTerm <= term && change.term > term
+        }
+        if case .order(.crashed) = kind { return true }
+        return false
+    }
+}
+
 extension Event.Kind {
     package var isElectionTimeout: Bool {
         if case .timer(.electionTimedOut) = self { true } else { false }
@@ -159,37 +191,6 @@ extension Event.Kind {
             true
         } else {
             self == .order(.optionsChanged)
-        }
-    }
-
-    /// The message that this event delivers or loses. A loss may be caused by a cut or a crash.
-    fileprivate var transit: (number: Int, kind: MessageKind, from: NodeID)? {
-        switch self {
-        case .network(.delivered(let number, let kind, let from)),
-            .network(.lost(let number, let kind, let from, _, _)):
-            (number, kind, from)
-        case .transfer(.chunkDelivered(let number, _, _, let from)): (number, .snapshot, from)
-        default: nil
-        }
-    }
-
-    /// Whether this event can have decided `later`, an outcome that is only noticed afterward.
-    fileprivate func decides(on later: Event.Kind) -> Bool {
-        guard case .termLost(let term, _) = later else {
-            if case .fact(.snapshot(.snapshotUnavailable)) = self { return true }
-            return false
-        }
-        return switch self {
-        case .order(.crashed), .network(.lost(_, .vote, _, _, _)),
-            .network(.lost(_, .voteResponse, _, _, _)),
-            .fact(.election(.voteGranted(_, _, term, _, false))),
-            .fact(.election(.voteRefused(_, _, term, _, _, _, false))),
-            .fact(.election(.voteCounted(_, false, term, _, _, false))):
-            true
-        case .fact(.election(.roleChanged(let change))):
-            change.term == term && change.to == .candidate
-                || change.oldTerm <= term && change.term > term
-        default: false
         }
     }
 

@@ -124,22 +124,31 @@ package struct WhyEffect: Sendable {
         if let peer = event.kind.snapshotReceiver {
             return Signature(kind: .snapshotSent, subject: peer)
         }
+        if let answer = event.voteAnswer, answer.verdict == .granted {
+            return Signature(kind: .vote, others: [answer.candidate], isElection: true)
+        }
+        if let answer = event.voteAnswer, let reason = answer.refusal {
+            return Signature(
+                kind: .refusal(reason), subject: answer.candidate, isElection: reason != .logBehind)
+        }
+        if let entries = event.commitAdvance?.entries {
+            return Signature(kind: .commit, entries: entries)
+        }
+        if let entries = event.learnedCommit?.entries {
+            return Signature(kind: .commitLearned, others: [node], entries: entries)
+        }
+        if let entries = event.acceptedAppend?.appended {
+            return Signature(kind: .append, others: [node], entries: entries)
+        }
+        if let lost = event.lostMessage {
+            return Signature(kind: .lost(lost.kind), others: [lost.from, lost.to])
+        }
         switch event.kind {
         case .fact(.election(.roleChanged(let change))):
             return Signature(
                 kind: change.isStepDown ? .stepDown : .becomes(change.to), others: [node],
                 isElection: change.to != .follower)
-        case .fact(.election(.voteGranted(_, _, _, let candidate, _))):
-            return Signature(kind: .vote, others: [candidate], isElection: true)
-        case .fact(.election(.voteRefused(_, _, _, let candidate, _, let reason, _))):
-            return Signature(
-                kind: .refusal(reason), subject: candidate, isElection: reason != .logBehind)
-        case .fact(.leader(.commitAdvanced(let from, let to, _, _))) where from < to.index:
-            return Signature(kind: .commit, entries: from + 1...to.index)
-        case .fact(.follower(.commitLearned(let from, let to, _, _, _, _))) where from < to:
-            return Signature(kind: .commitLearned, others: [node], entries: from + 1...to)
-        case .fact(.follower(.appendAccepted(_, let last, let count, _, _))) where count > 0,
-            .observed(.logGrew(let last, let count)) where count > 0:
+        case .observed(.logGrew(let last, let count)) where count > 0:
             return Signature(
                 kind: .append, others: [node], entries: last.index - count + 1...last.index)
         case .observed(.committed(let last)) where last > 0,
@@ -152,8 +161,6 @@ package struct WhyEffect: Sendable {
             return Signature(kind: .conflictDeleted, subject: node)
         case .fact(.snapshot(.snapshotRestored)):
             return Signature(kind: .snapshotInstalled, subject: node)
-        case .network(.lost(_, let kind, let from, let to, _)):
-            return Signature(kind: .lost(kind), others: [from, to])
         case .violated(let violation): return Signature(kind: .violation(violation.rule))
         case .observed(.misstep(let finding)): return Signature(kind: .finding(name: finding.name))
         default: return signature(fromDescriptorOf: event)

@@ -65,9 +65,7 @@ extension History {
     /// Describes a landmark that the cursor has just jumped to.
     package func describeArrival(at landmark: Landmark, _ l10n: Localizer) -> String {
         guard case .arrived(let message) = landmark else { return landmark.name(l10n) }
-        let isLost = events[lastMove].contains { event in
-            if case .network(.lost(message, _, _, _, _)) = event.kind { true } else { false }
-        }
+        let isLost = events[lastMove].contains { $0.lostMessage?.number == message }
         return isLost ? l10n.say("notice.wasLostHere", ["message": message]) : landmark.name(l10n)
     }
 }

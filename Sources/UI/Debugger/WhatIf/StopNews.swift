@@ -1,14 +1,8 @@
+import Narrators
 import RaftSim
 
 /// What an event tells about whom, without the indexes, terms and times that a changed past shifts.
 struct StopNews: Sendable {
-    private enum Kind: Equatable {
-        case stage(Milestone)
-        case role(Role)
-        /// Any other event, by its name.
-        case other(String)
-    }
-
     private struct Request: Sendable {
         let command: UserRequest.Command
         let node: NodeID
@@ -22,7 +16,7 @@ struct StopNews: Sendable {
         }
     }
 
-    private let kind: Kind
+    private let sort: News.Sort
     private let nodes: [NodeID]
     /// The user's requests of which it is a stage. The first is the one that it names.
     private let requests: [Request]
@@ -35,12 +29,7 @@ struct StopNews: Sendable {
         // A write or a compaction is the same, whichever node happens to be the fastest.
         let isAboutNodes: Bool = requests.isEmpty && event.milestone?.isAboutCompaction != true
         nodes = isAboutNodes ? Self.nodes(of: event) : []
-        switch event.kind {
-        case .fact(.election(.roleChanged(let change))): kind = .role(change.to)
-        case .observed(.became(let role, _)): kind = .role(role)
-        case .fact(.leader(.commitAdvanced)) where !requests.isEmpty: kind = .stage(.committed)
-        default: kind = event.milestone.map(Kind.stage) ?? .other(event.kind.descriptor.name)
-        }
+        sort = event.news.sort
     }
 
     var aftermath: StopNews {
@@ -51,7 +40,7 @@ struct StopNews: Sendable {
 
     /// Whether other news says the same about the same subject, and perhaps more.
     func isTold(by other: StopNews) -> Bool {
-        guard kind == other.kind, nodes == other.nodes, isAftermath == other.isAftermath else {
+        guard sort == other.sort, nodes == other.nodes, isAftermath == other.isAftermath else {
             return false
         }
         guard let request = requests.first else { return other.requests.isEmpty }

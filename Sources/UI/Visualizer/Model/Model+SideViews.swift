@@ -56,9 +56,7 @@ extension Playback {
         }
         var found: [Int: LossReason] = [:]
         for event in forecast.events {
-            if case .network(.lost(let message, _, _, _, let reason)) = event.kind {
-                found[message] = reason
-            }
+            if let lost = event.lostMessage { found[lost.number] = lost.reason }
         }
         return found
     }

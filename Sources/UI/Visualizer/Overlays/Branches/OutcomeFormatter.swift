@@ -183,12 +183,12 @@ package struct OutcomeFormatter: Localizing {
 
     /// A vote, with the reason for a refusal.
     private func clause(_ made: RunSummary.Made) -> String {
-        guard
-            case .fact(.election(.voteRefused(_, _, _, let candidate, let vote, let reason, _))) =
-                made.found.event.kind
-        else { return clause(made.decision) }
+        guard let answer = made.found.event.voteAnswer, let reason = answer.refusal else {
+            return clause(made.decision)
+        }
         let voter = made.found.event.node
-        let choice = vote == voter ? say("breach.itself") : l10n.name(vote)
+        let candidate = answer.candidate
+        let choice = answer.rival == voter ? say("breach.itself") : l10n.name(answer.rival)
         return switch reason {
         case .logBehind: say("comparison.refusesLog", ["voter": voter, "node": candidate])
         case .alreadyVoted:

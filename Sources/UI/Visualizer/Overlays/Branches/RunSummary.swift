@@ -133,13 +133,17 @@ struct RunSummary: Sendable {
             return [.stepsDown(event.node, change.oldTerm)]
         case .fact(.election(.roleChanged(let change))): return becomes(change.to, change.term)
         case .observed(.became(let role, let term?)): return becomes(role, term)
-        case .fact(.election(.voteGranted(_, _, let term, let candidate, false))):
-            return [.votes(event.node, for: candidate, term, isGranted: true)]
-        case .fact(.election(.voteRefused(_, _, let term, let candidate, _, _, _))):
-            return [.votes(event.node, for: candidate, term, isGranted: false)]
+        case .fact(.election):
+            guard let answer = event.voteAnswer, answer.isVote || answer.refusal != nil else {
+                return []
+            }
+            return [
+                .votes(event.node, for: answer.candidate, answer.term, isGranted: answer.isVote)
+            ]
         case .fact(.leader(.commitAdvanced)), .observed(.committed):
             return decideWrites(at: event.node, in: history.world)
-        case .fact(.follower(.appendAccepted(_, _, 0, _, _))): return []
+        case .fact(.follower(.appendAccepted)) where event.acceptedAppend?.appended == nil:
+            return []
         case .fact(.leader(.proposalAppended)), .fact(.follower(.appendAccepted)),
             .fact(.membership), .observed(.logGrew), .observed(.logReplaced):
             noteLog(of: history.world.state(of: event.node), at: event.time)

@@ -148,12 +148,8 @@ struct WhyResolver: Localizing {
             return history.lastEvent(upTo: end) { $0.node == node && $0.isVote }
         case .commit(let index) where index <= world.committedIndex || world.isObserved:
             return history.lastEvent(upTo: history.move(of: .committed(index))) { event in
-                switch event.kind {
-                case .observed(.committed(let last)): index <= last
-                case .fact(.follower(.commitLearned(let from, let to, _, _, _, _))):
-                    from < index && index <= to
-                default: event.commits(index)
-                }
+                if case .observed(.committed(let last)) = event.kind { return index <= last }
+                return event.learnedCommit?.entries?.contains(index) ?? event.commits(index)
             }
         case .leader:
             guard let leader = world.currentLeader else { return nil }

@@ -159,12 +159,10 @@ struct WhyViewModel: Sendable {
     private static func holders(
         of row: EventRow, _ events: Window<Event>, _ l10n: Localizer
     ) -> [String] {
-        guard
-            case .fact(.leader(.commitAdvanced(_, let to, _, let holders))) = events[row.headline]
-                .kind
-        else { return [] }
+        guard let commit = events[row.headline].commitAdvance else { return [] }
+        let to: Position = commit.last
         let leader = events[row.headline].node
-        return holders.compactMap { holder in
+        return commit.holders.compactMap { holder in
             let found = events[..<row.events.upperBound].last { event in
                 guard event.node == leader else { return false }
                 return switch event.kind {
