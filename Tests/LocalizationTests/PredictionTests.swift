@@ -19,7 +19,7 @@ struct PredictionTests {
         "one vote per term, if isSafetyGuaranteed": [
             "ballot.cannotWin", "tally.cannotWin", "ballot.nobodyCanWin", "tally.hopeless",
             "event.termLost", "event.termLostAlike", "playback.splitVote", "playback.termLost",
-            "why.noneCanWin", "why.someCanWin", "why.noneCanGetVotes",
+            "headline.competeInVain", "why.someCanWin", "why.noneCanGetVotes",
             "why.candidateCannotWin",
         ],
         "the election restriction, if nodesFollowRules": ["why.cannotWin", "why.nobodyCanEverWin"],

@@ -301,8 +301,8 @@ private struct Audit {
         }
         switch claim {
         case .commandLost(_, let request): doomed.insert(request.position ?? .zero)
-        case .lostContest(let rivals): predictDefeat(of: rivals, but: [])
-        case .deletion(_, let lost, _): doomed.formUnion(lost.compactMap(\.position))
+        case .lostContest(let rivals, _): predictDefeat(of: rivals, but: [])
+        case .deletion(_, let lost, _): doomed.formUnion(lost.requests.compactMap(\.position))
         default: break
         }
         let news = HeadlineEvent.lastStop(in: truth.events, truth.world, access)

@@ -47,7 +47,7 @@ struct SharedFactTests {
         Shortcut(
             clue: ".matches(", pattern: #"(log|entries)\??\.matches\("#,
             instead: "copies(of:) or copy(of:at:)",
-            exceptions: ["/Stories/", "/ClaimParts.", "/HeadlineClaim."]),
+            exceptions: ["/Stories/", "/ClaimParts.", "/LostCommands."]),
         Shortcut(
             clue: "digest(at:", pattern: #"digest\(at:"#, instead: "standing(of:)",
             exceptions: ["/StepChanges.", "/PageState."]),

@@ -202,7 +202,8 @@ package struct MessageKey: Hashable, Sendable, ExpressibleByStringLiteral, Custo
         "transfer": ["short"],
         "whatIf": ["noMessage"],
         "why": [
-            "votesAreSplit", "becauseTermWasLost", "theVotesWereSplit", "nobodyCanWin",
+            "noneCanWin", "votesAreSplit", "becauseTermWasLost", "theVotesWereSplit",
+            "nobodyCanWin",
             "bothMajoritiesMustHold", "butSomethingComes", "butSomethingLeaves",
             "entryOfHoldItKnows", "isToldOfTerm", "leaderCanReach", "log", "log2", "logNewer",
             "pressToProposeA", "readNeedsQuorum", "rivalMayReplace", "sendsWhatFollowsFrom",

@@ -88,7 +88,9 @@ def _card(row: NodeRow, node: Node, truth: Truth) -> Iterator[Comparison]:
         yield Comparison("frozen", True, id in truth.now.frozen, id)
     if row.role.startswith("follows"):
         yield Comparison("follows", row.role, f"follows n{node.leader}", id)
-    vote = f"n{node.vote}" if node.vote and not row.is_one_line else None
+    # The word "frozen" may take the place of the vote.
+    omits_vote = row.is_one_line or (row.vote is None and id in truth.now.frozen)
+    vote = f"n{node.vote}" if node.vote and not omits_vote else None
     yield Comparison("state", (row.term, row.vote, row.commit), (node.term, vote, node.commit), id)
     yield Comparison("applied", row.applied, node.applied, id)
     yield Comparison("stale", "stale" in row.role, id in truth.deposed, id)

@@ -23,6 +23,8 @@ extension GroundTruth {
             return world.network[from, to].isCut && world.network[to, from].isCut != isOneWay
         case .reconnection(let news, let lag):
             return confirms(news) && lag.map(confirms) ?? !hasLeader
+        case .confrontation(let news, let disagreement):
+            return confirms(news) && confirms(disagreement)
         case .held(let from, let to):
             return world.network.flights.contains {
                 $0.isHeld && $0.message.from == from && $0.message.to == to
@@ -45,7 +47,7 @@ extension GroundTruth {
                 && raft(id).grants.contains(vote.voter) == vote.isCounted
         case .applied(let index, let nodes):
             return nodes.allSatisfy { isUp($0) && node($0).peer.machine.position.index >= index }
-        case .contest(let rivals), .lostContest(let rivals):
+        case .contest(let rivals), .lostContest(let rivals, _):
             let first: NodeID = rivals[0].node
             return rivals.allSatisfy(confirms)
                 && NodeSet(rivals.map(\.node))
@@ -75,7 +77,12 @@ extension GroundTruth {
             return events.contains(event) && leaders.keys.contains { $0 > term }
         case .deletion(let news, let lost, let hasCaughtUp):
             let id = news.event.node
-            return confirms(news) && !lost.contains { isCommitted($0.position ?? .zero) }
+            let entries: [Position] = lost.requests.map { $0.position ?? .zero }
+            // A busy node may append an entry and delete it in one step.
+            let hadThem = entries.allSatisfy {
+                logsBeforeDeletion[id]?.matches($0) == true || $0 == news.event.deletion?.first
+            }
+            return confirms(news) && hadThem && !entries.contains(where: isCommitted)
                 && (!hasCaughtUp || all.contains { leads($0) && has(id, log($0).last) })
         case .stage(let stage): return confirms(stage)
         case .interruption(let fault, let snapshot):
@@ -210,12 +217,33 @@ extension GroundTruth {
         raft(id).quorum.isReached(by: nodes { reaches(id, $0) })
     }
 
+    private func conflicts(_ id: NodeID, with leader: NodeID) -> Bool {
+        let (own, theirs) = (log(id), log(leader))
+        return own.entries(from: own.firstIndex).contains { entry in
+            !isCommitted(entry.position) && committed[entry.index] != nil
+                || theirs.term(at: entry.index).map { $0 != entry.term } == true
+                || committed.contains { $0.key < entry.index && $0.value.term > entry.term }
+        }
+    }
+
+    private func confirms(_ disagreement: Disagreement) -> Bool {
+        switch disagreement {
+        case .staleLeader(let id, let term): leads(id, term) && isDeposed(id)
+        case .conflict(let nodes):
+            currentLeader.map { leader in nodes.allSatisfy { conflicts($0, with: leader) } }
+                ?? false
+        case .higherTerm(let nodes, let leader):
+            leader == currentLeader && nodes.allSatisfy { raft($0).term > raft(leader).term }
+        }
+    }
+
     private func confirms(_ lag: FollowerLag) -> Bool {
         let (last, members) = (log(lag.leader).last, raft(lag.leader).configuration.members)
         guard lag.leader == currentLeader,
             lag.reachesMajority == (node(lag.leader).isRunning && hasMajority(lag.leader))
         else { return false }
         return switch lag.kind {
+        case .conflicting: lag.nodes.allSatisfy { conflicts($0, with: lag.leader) }
         case .late: lag.nodes.allSatisfy { !has($0, last) }
         case .down: lag.nodes.allSatisfy { !isUp($0) }
         case .ahead: lag.nodes.allSatisfy { !has(lag.leader, log($0).last) }

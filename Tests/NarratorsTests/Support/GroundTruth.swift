@@ -12,6 +12,8 @@ struct GroundTruth {
     private(set) var members: [Int: NodeSet] = [:]
     /// The memory of each node just before its last crash.
     private(set) var memories: [NodeID: Raft] = [:]
+    /// The log of each node just before it last deleted conflicting entries.
+    private(set) var logsBeforeDeletion: [NodeID: EntryLog] = [:]
     /// Every message that was seen in flight, by number.
     private(set) var messages: [Int: Message] = [:]
     private(set) var ballots = BallotWitness()
@@ -67,6 +69,8 @@ struct GroundTruth {
             case .fact(
                 .membership(.configurationAdopted(let new, let old, let learners, _, let version))):
                 members[version] = new.union(old).union(learners)
+            case .fact(.follower(.conflictTruncated)):
+                logsBeforeDeletion[event.node] = before.node(event.node)?.peer.raft.log.entries
             case .order(.crashed): memories[event.node] = before.node(event.node)?.peer.raft
             default: break
             }

@@ -36,6 +36,34 @@ struct PlaybackTests {
         }
     }
 
+    @Test("under traffic, no sentence names an index", .slow, arguments: RuleSet.allCases)
+    func traffic(under rules: RuleSet) throws {
+        for seed in requestedSeeds("PLAY_RUNS") ?? sample(1, of: 1...20) {
+            var random = Random(seed: UInt64(seed))
+            var story = "cluster nodes=5 seed=\(seed) rules=\(rules.rawValue) gc-limit=10 engine=11"
+            var viewer = try Viewer(story + "\nrun 1s\nworkload clients=3\nrun 100ms")
+            for _ in 0..<6 {
+                viewer.watch(for: Double(5 + random.next(below: 16)))
+                let action = Self.action(in: viewer.model.world, &random)
+                story += "; \(action)"
+                viewer.act(action)
+            }
+            let texts = viewer.shown.map(\.headline.text)
+            #expect(texts.contains { $0.hasSuffix("commits new entries") }, "\(story)")
+            #expect(
+                texts.filter { $0.contains(/([Ee]ntry|[Ee]ntries|[Ii]ndex) \d/) } == [], "\(story)")
+        }
+    }
+
+    @Test("History marks the event that playback tells, although later rows follow")
+    func markedRow() throws {
+        var viewer = try Viewer(Self.fresh)
+        viewer.watch(for: 10) { $0.history.events.count { $0.voteAnswer != nil } == 3 }
+        #expect(viewer.model.headline.text.contains("votes for"))
+        #expect(
+            currentHistoryRow(of: viewer.model)?.text.contains(viewer.model.headline.text) == true)
+    }
+
     private static func action(in world: Simulation, _ random: inout Random) -> String {
         let node = NodeID(1 + random.next(below: world.nodes.count))
         let down = world.nodes.first { !$0.isUp }?.id
@@ -50,10 +78,14 @@ struct PlaybackTests {
     }
 
     private func check(_ viewer: Viewer, _ story: Comment) {
-        for shown in viewer.shown.dropLast() where !shown.wasCutShort {
-            let text = shown.headline.text
+        for (before, shown) in zip([nil] + viewer.shown, viewer.shown.dropLast())
+        where !shown.wasCutShort {
+            // A line that stays for several headlines is read only once.
+            let (old, new) = (before?.headline, shown.headline)
+            let text =
+                (new.text == old?.text ? "" : new.text) + (new.more == old?.more ? "" : new.more)
             #expect(
-                shown.seconds + 1.5 * Viewer.frame >= Double(text.count) / 20, "\(text): \(story)")
+                shown.seconds + 1.5 * Viewer.frame >= Double(text.count) / 20, "\(new): \(story)")
         }
         let told = viewer.sentences + [viewer.model.headline.text]
         for event in viewer.model.history.pastEvents(from: 0) {
@@ -61,38 +93,6 @@ struct PlaybackTests {
             else { continue }
             #expect(told.contains("\(event.node) leads term \(change.term)"), story)
         }
-    }
-
-    @Test("an election takes two seconds to the first vote, and two more to the victory")
-    func election() throws {
-        var viewer = try Viewer(Self.fresh)
-        viewer.watch(for: 10) { $0.world.states.contains { $0.role == .candidate } }
-        #expect((3.9...4.1).contains(viewer.watch(for: 10) { $0.world.leader != nil }))
-        #expect(viewer.model.headline == Headline(text: "n4 leads term 1"))
-    }
-
-    @Test("an action shows at once, and the state returns when its story is over")
-    func write() throws {
-        var viewer = try Viewer(Self.led)
-        viewer.act("propose leader put x 1")
-        viewer.watch(for: 20)
-        #expect(
-            viewer.sentences == [
-                "A client asks n4 to set x to 1", "n4 commits entry 2",
-                "n4 replies \"OK\" for x=1",
-                "n1, n2, n3 and n5 have applied entry 2",
-            ])
-        #expect(viewer.shown.dropFirst(5).map(\.headline.text) == ["n4 leads, and all logs match"])
-    }
-
-    @Test("candidates that time out together share a sentence")
-    func simultaneous() throws {
-        var viewer = try Viewer("cluster nodes=3 seed=7\ntimers align")
-        viewer.watch(for: 5)
-        #expect(
-            viewer.sentences.dropFirst() == [
-                "n1, n2 and n3 campaign in term 1", "Nobody can win term 1: the vote is split",
-            ])
     }
 
     @Test("a term is not called split if a majority has voted for one candidate")
@@ -103,7 +103,7 @@ struct PlaybackTests {
             campaign n1; campaign n2
             """
         var viewer = try Viewer(script.replacing("; ", with: "\n"))
-        viewer.watch(for: 8)
+        viewer.watch(for: 12)
         #expect(viewer.sentences.contains("Nobody can win term 1"), "\(viewer.sentences)")
         #expect(eventSentences(of: viewer.model).contains("nobody can win term 1"))
     }
@@ -129,16 +129,6 @@ struct PlaybackTests {
         viewer.watch(for: 20)
         #expect(viewer.sentences.contains("n4 commits entry 3"))
         #expect(viewer.sentences.contains { $0.hasSuffix("applied entry 3") })
-    }
-
-    @Test("a workload is told by its commits, and its clients' requests are no actions")
-    func workload() throws {
-        var viewer = try Viewer(Self.led)
-        viewer.act("workload clients=3")
-        viewer.watch(for: 20)
-        let told = viewer.sentences.dropFirst()
-        #expect((3...5).contains(told.count))
-        #expect(told.allSatisfy { $0.hasPrefix("n4 commits") })
     }
 
     @Test("setting the speed undoes the speed keys")

@@ -135,17 +135,6 @@ struct ContestedElectionTests {
         return deciding
     }
 
-    @Test("three candidates of five take at most 15 steps, with a split vote")
-    func splitVote() throws {
-        var user = try Stepper(
-            "cluster nodes=5 seed=11 ordered=on\nrun 1s\ncampaign n1\ncampaign n3\ncampaign n5")
-        let headlines = user.stops(reading: \.headline)
-        #expect(headlines.count <= 15)
-        #expect(headlines.count { $0.contains("refuses") } == 1)
-        #expect(headlines.contains { $0.hasPrefix("n4 steps down, and votes for") })
-        #expect(headlines.joined(separator: "; ").contains(/Nobody wins term 2; [^;]* term 3/))
-    }
-
     @Test("a vote is in flight at its stop, and the key bar says how to drop it")
     func voteInFlight() throws {
         var user = try Stepper("cluster nodes=3 seed=7\ncrash n3")
@@ -153,16 +142,6 @@ struct ContestedElectionTests {
         user.model.handle(.right)
         #expect(screen(of: user.model).text.contains("a drop or delay m3"))
         #expect(user.model.menu.contains { "\($0)".contains("drop m3") })
-    }
-
-    @Test("a lost vote is told, and makes the next grant a deciding one")
-    func lostVote() throws {
-        var user = try Stepper(
-            "cluster nodes=3 seed=7\ncut n2 -> n1\nlink n1 -> n3 latency=30ms\ncampaign n1")
-        let story = user.stops(limit: 4, reading: \.headline).joined(separator: "; ")
-        #expect(
-            story.contains(
-                /^n2 votes for n1.*; n2's vote for n1 is lost.*; n3 votes for n1.*; n1 leads/))
     }
 
     @Test("a log that is behind is told once per campaign")

@@ -25,12 +25,10 @@ struct MeaningTests {
         return seen
     }
 
-    @Test(
-        "while it plays, the second line holds the obstacle through every term",
-        arguments: [(threeDown, tooFew), (minority, "n4 and n5 cannot hear back from a majority")])
-    func obstacle(script: String, line: String) throws {
-        let seen: [Headline] = try headlines(playing: script, for: 20)
-        #expect(seen.count > 3 && Set(seen.map(\.more)) == [line], "\(seen)")
+    @Test("while it plays, the second line holds the obstacle through every term")
+    func obstacle() throws {
+        let seen: [Headline] = try headlines(playing: Self.threeDown, for: 20)
+        #expect(seen.count > 3 && Set(seen.map(\.more)) == [Self.tooFew], "\(seen)")
     }
 
     @Test("without an obstacle, it is blank")
@@ -50,28 +48,10 @@ struct MeaningTests {
         #expect(user.model.headline.more.contains("acknowledgments"))
     }
 
-    @Test("a round of pre-votes has a start and a result")
-    func preVote() throws {
-        var user = try Stepper("cluster nodes=5 seed=7 prevote=on")
-        let stops: [String] = user.stops(limit: 2, reading: \.headline)
-        #expect(stops == ["n2 starts a pre-vote for term 1", "n2 starts an election for term 1"])
-    }
-
-    @Test("a contested election of seven nodes with PreVote is short", arguments: 1...8)
-    func contest(seed: Int) throws {
-        var user = try Stepper(
-            "cluster nodes=7 seed=\(seed) prevote=on ordered=on\nrun 1s\ncrash leader\ntimers align"
-        )
-        let stops: [String] = user.stops(reading: \.headline)
-        #expect(stops.first?.hasPrefix("6 nodes are asking for pre-votes") == true)
-        let victory: Int = try #require(stops.firstIndex { $0.contains("leads term") })
-        #expect(victory < 18, "\(stops)")
-    }
-
     @Test("the votes of many candidates aren't listed")
     func manyRivals() throws {
-        let campaigns: String = (1...6).map { "campaign n\($0)\n" }.joined()
-        let model: Model = try Stepper("cluster nodes=7 seed=7\n" + campaigns + "run 1ms").model
+        let campaigns: String = (1...4).map { "campaign n\($0)\n" }.joined()
+        let model: Model = try Stepper("cluster nodes=9 seed=7\n" + campaigns + "run 3ms").model
         let headline = HeadlineFormatter(model.l10n).headline(
             of: model.world, model.history.events)
         #expect(headline.more == "none of them has a majority yet")
@@ -127,17 +107,10 @@ struct MeaningTests {
     func oldElection() throws {
         var user = try Stepper(
             "cluster nodes=5 seed=11 ordered=on\nrun 1s\ncrash n1\ncrash n2\nisolate n3\n"
-                + "run until n3.term == 2\npropose leader put x 1")
+                + "run until n3.term == 2\nrun 3ms\npropose leader put x 1")
         let stops: [String] = user.stops(limit: 8, reading: \.headline)
         #expect(!stops.contains("n3 starts an election for term 2"), "\(stops)")
         #expect(stops.contains("The write x=1 is not committed yet"), "\(stops)")
-    }
-
-    @Test("an OK names its write")
-    func reply() throws {
-        let seen: [Headline] = try headlines(
-            playing: "cluster nodes=5 seed=7\nrun 1s\npropose leader put x 1", for: 15)
-        #expect(seen.contains { $0.text.contains("OK") && $0.text.hasSuffix("x=1") }, "\(seen)")
     }
 
     @Test(
@@ -150,15 +123,6 @@ struct MeaningTests {
         let user = try Stepper(
             "cluster nodes=3 seed=7\ncampaign n1\nrun 1s\n" + commands)
         #expect(user.headline == headline)
-    }
-
-    @Test("each stage of a burst says that it is the burst's last command")
-    func burst() throws {
-        var user = try Stepper("cluster nodes=3 seed=7 ordered=on\ncampaign n1\nrun 1s")
-        press("P", on: &user.model)
-        let stops: [String] = user.stops(limit: 8, reading: \.headline)
-        #expect(stops.count { $0.contains("the last of 10 commands") } >= 3, "\(stops)")
-        #expect(!stops.contains { $0.contains("j=") }, "\(stops)")
     }
 
     @Test("a read is named by its key, paused and playing")

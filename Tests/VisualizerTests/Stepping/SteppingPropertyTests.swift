@@ -128,7 +128,20 @@ private struct RandomStory {
             }
             stops.append(user.model.history.moves)
             if let promised { #expect(promised.step <= world.steps, "\(told)") }
+            checkCampaign()
         }
+    }
+
+    /// At a campaign's first stop, the candidate has asked every voter, and its own vote counts.
+    private func checkCampaign() {
+        guard let start = user.model.player.subject?.news, let change = start.roleChange,
+            change.to == .candidate, world.state(of: start.node).role == .candidate,
+            let campaign = world.campaigns.latest(of: start.node)
+        else { return }
+        let others = campaign.quorum.voters.subtracting([start.node])
+        let hasAsked = others.allSatisfy { campaign[$0].stage != .unasked }
+        #expect(
+            hasAsked && (others.isEmpty || campaign.votes.granted.contains(start.node)), "\(told)")
     }
 
     /// Whatever a refusal says, it promises that nothing changes for 20 seconds.

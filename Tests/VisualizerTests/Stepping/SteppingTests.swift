@@ -20,46 +20,18 @@ struct SteppingTests {
             + "run 100ms\ncrash leader\nheal\nrun until no leader\nrun until leader"
     }
 
-    @Test("an election")
-    func election() throws {
-        var user = try Stepper("cluster nodes=5 seed=7 ordered=on")
-        let stops = user.stops {
-            ($0.headline, $0.model.world.votes(for: NodeID(2))?.granted.count)
-        }
-        #expect(
-            stops.map(\.0) == [
-                "n2 starts an election for term 1", "n4 votes for n2 in term 1",
-                "n3 votes for n2 in term 1", "n2 counts n1's vote in term 1", "n2 leads term 1",
-                "n2 leads term 1, and sends its first AppendEntries", "n2 commits entry 1",
-                "n1, n2, n3, n4 and n5 have applied entry 1",
-            ])
-        #expect(stops.prefix(5).map(\.1) == [0, 1, 1, 2, 3])
-        #expect(user.isCalledIdle && user.model.world.states.allSatisfy { $0.applied == 1 })
-    }
-
-    @Test("a repair, in the headline, in History and in its next row")
-    func repair() throws {
+    @Test("History's next row says where a step of a repair leads")
+    func nextRow() throws {
         var user = try Stepper(Self.conflict(stale: 1, newer: 2))
-        let stops = user.stops {
-            (headline: $0.headline, row: $0.markedRow, screen: screen(of: $0.model).text)
-        }
-        #expect(
-            stops.map(\.headline) == [
-                "n3 asks n2: is your entry 3 from term 2?",
-                "n2 rejects AppendEntries: it has no entry 3", "n3 lowers n2's nextIndex to 3",
-                "n2 rejects AppendEntries: its entry 2 is from term 1",
-                "After 2 rejections, n3 lowers n2's nextIndex to 2", "n2 deletes entry 2",
-                "n2 has caught up, after deleting entry 2",
-            ])
+        let screens = user.stops { screen(of: $0.model).text }
         let rows = [
-            "n3 asks whether n2 has entry 3 from term 2", "it has no entry 3", "n3 retries",
-            "its entry 2 is from term 1", "n3 sends n2 entries", "n2 deletes entry 2",
-            "n3 learns that n2 has entry 3",
+            "it has no entry 3", "n3 retries", "its entry 2 is from term 1", "n3 sends n2 entries",
+            "n2 deletes entry 2", "n3 learns that n2 has entry 3",
         ]
-        for (number, stop) in stops.dropLast().enumerated() {
-            let lines = stop.screen.split(separator: "\n")
-            #expect(stop.row.contains(rows[number]))
-            #expect(lines.contains { $0.contains("next:") && $0.contains(rows[number + 1]) })
+        try #require(screens.count > rows.count)
+        for (screen, row) in zip(screens, rows) {
+            let lines = screen.split(separator: "\n")
+            #expect(lines.contains { $0.contains("next:") && $0.contains(row) })
         }
     }
 

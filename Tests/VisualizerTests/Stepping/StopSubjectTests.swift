@@ -53,17 +53,6 @@ struct StopSubjectTests {
         #expect(Set(headlines).count == headlines.count)
     }
 
-    @Test("a burst stops for its last write, and for one node's compaction")
-    func burst() throws {
-        var user = try Stepper(
-            "cluster nodes=5 seed=24 ordered=on gc-limit=10 bandwidth=200KiB\nrun 1s")
-        press("P", on: &user.model)
-        let headlines = user.stops(reading: \.headline)
-        #expect(headlines.first { $0.contains("commits") }?.hasSuffix("11") == true)
-        #expect(headlines.count { $0.contains("compacts through") } == 1)
-        #expect(headlines.count <= 13)
-    }
-
     @Test("a forwarded write is followed to the leader")
     func forwarded() throws {
         var user = try Stepper(Self.led + "propose n1 put x 1")

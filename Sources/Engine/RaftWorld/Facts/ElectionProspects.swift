@@ -28,20 +28,20 @@ extension Simulation {
     /// another one.
     package func nobodyCanWin(_ term: Term) -> Bool {
         let rivals = campaigns.all.filter { $0.term == term && !$0.isPreVote }
-        guard !hasHadLeader(term), !rivals.isEmpty,
-            rivals.allSatisfy({ $0.outcome == .ended && $0.isComplete || cannotWin($0) })
-        else { return false }
-        let everyone = NodeSet(first: nodes.count)
-        // A crash can undo a vote until a message has been sent on the strength of it.
-        let free = everyone.filter { voter in
-            !rivals.contains { rival in
-                voter == rival.candidate
-                    ? rival.ballots.contains { !$0.messages.isEmpty }
-                    : rival[voter].reply?.isGranted == true
+        guard !hasHadLeader(term), !rivals.isEmpty else { return false }
+        let bound: NodeSet = rivals.reduce([]) { $0.union($1.boundVoters) }
+        let allFail: Bool = rivals.allSatisfy { rival in
+            guard rival.outcome == .running else {
+                return rival.outcome == .ended && rival.isComplete
             }
+            let taken: NodeSet = bound.subtracting(rival.boundVoters)
+            let open: NodeSet = openVoters(in: rival).subtracting(taken)
+            return isSafetyGuaranteed && !rival.quorum.isReached(by: open)
         }
+        let everyone = NodeSet(first: nodes.count)
+        let free: NodeSet = everyone.subtracting(bound)
         // During a membership change, each node may have another quorum.
-        return !everyone.contains { quorum(of: $0).isReached(by: NodeSet(free)) }
+        return allFail && !everyone.contains { quorum(of: $0).isReached(by: free) }
     }
 
     /// The candidates that can still win. Unlike the ballot grid, this also foresees refusals.
@@ -83,5 +83,17 @@ extension Simulation {
             return quorum.voters.contains(candidate) && quorum.isReached(by: supporters)
         }
         return NodeSet(electable)
+    }
+}
+
+extension Campaign {
+    /// The nodes that can no longer vote for a rival. A crash can undo a vote until a message has
+    /// been sent on the strength of it.
+    fileprivate var boundVoters: NodeSet {
+        let bound = NodeSet(first: ballots.count).filter { voter in
+            voter == candidate
+                ? ballots.contains { !$0.messages.isEmpty } : self[voter].reply?.isGranted == true
+        }
+        return NodeSet(bound)
     }
 }

@@ -65,7 +65,10 @@ extension Simulation {
             .sent(message: number, kind: message.kind, to: message.to), at: message.from,
             because: message.cause, into: &trace)
         let event = eventCount
-        if keepsRecords, message.kind.isAboutVotes { noteBallot(message, number: number) }
+        if keepsRecords, message.kind.isAboutVotes {
+            noteBallot(message, number: number)
+            noteFirstRequest(message, in: &trace)
+        }
         if keepsRecords, stages.repair.isWatchingMessages {
             noteRepairMessage(message, number: number, in: &trace)
         }

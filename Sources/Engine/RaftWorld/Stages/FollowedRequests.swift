@@ -103,8 +103,8 @@ extension Simulation {
         case .order(.proposed):
             stages.requests.follow(
                 .init(number: requests.count, node: node, client: nil, sentAt: time))
-        case .client(.clientSent(let client, let number, let target, _))
-        where !clients[Int(client.rawValue) - 1].isWorking:
+        case .client(.clientSent(let client, let number, let target, _)):
+            guard !clients[Int(client.rawValue) - 1].isWorking else { return .minor }
             stages.requests.follow(
                 .init(number: number, node: target, client: client, sentAt: time))
         case .client(.answered(let number, let answer)): return noteAnswer(answer, to: number)
@@ -131,17 +131,31 @@ extension Simulation {
     /// If several requests pass a stage in one event, the newest stands for them all.
     private mutating func noteProgress(_ kind: Event.Kind, at node: NodeID) -> StoryMark {
         var mark = StoryMark.unmarked
+        var hasFinished = false
         for offset in stages.requests.unfinished.indices {
             let progress: FollowedRequests.Progress = stages.requests.unfinished[offset]
             guard let stage = milestone(after: progress, in: kind, at: node),
                 stages.requests.unfinished[offset].passed.pass(stage) != nil
             else { continue }
+            hasFinished = hasFinished || stage == .appliedByFollowers
+            guard !isOldNews(stage, of: progress, in: kind) else { continue }
             mark = StoryMark(milestone: stage, request: progress.request.number)
         }
-        if mark.milestone == .appliedByFollowers {
+        if hasFinished {
             stages.requests.unfinished.removeAll { $0.passed.last == .appliedByFollowers }
         }
         return mark
+    }
+
+    /// The last follower may have got the entry in a snapshot, or may have left. That is noticed
+    /// only when some node applies a later entry.
+    private mutating func isOldNews(
+        _ stage: Milestone, of progress: FollowedRequests.Progress, in kind: Event.Kind
+    ) -> Bool {
+        guard stage == .appliedByFollowers, case .loop(.applied(let first, _)) = kind,
+            let entry = position(of: progress)
+        else { return false }
+        return entry.index < first
     }
 
     /// Whether a leader commits entries while the last write of a burst is still to come.

@@ -13,8 +13,9 @@ package struct RepairProbe: Sendable {
     package let entryCount: Int
     /// Whether it asks about an earlier entry than one that the follower has rejected.
     package let isRetry: Bool
-    /// How many requests the follower has rejected since it came within the leader's reach.
-    package let rejections: Int
+    /// How many rejections have led to it since the follower came within the leader's reach. Nil
+    /// if requests overlapped or were repeated, because the leader doesn't act on all of those.
+    package let rejections: Int?
 
     package var entries: ClosedRange<LogIndex>? {
         entryCount > 0 ? previous.index + 1...previous.index + entryCount : nil
@@ -33,9 +34,26 @@ struct LogRepair: Sendable {
         let goal: LogIndex
         /// Once it has accepted entries, the leader sends the rest without searching.
         var hasMatched = false
-        var rejections = 0
         /// The highest prevLogIndex that it has rejected.
-        var highestRejected: LogIndex = 0
+        private(set) var highestRejected: LogIndex = 0
+        private var lastRejected = LogIndex.max
+        /// Nil once a rejected request hasn't asked about an earlier entry than the one before.
+        private var rounds: Int? = 0
+
+        init(id: NodeID, goal: LogIndex) {
+            self.id = id
+            self.goal = goal
+        }
+
+        fileprivate mutating func reject(_ index: LogIndex) {
+            rounds = index < lastRejected ? rounds.map { $0 + 1 } : nil
+            lastRejected = index
+            highestRejected = max(highestRejected, index)
+        }
+
+        fileprivate func rejections(before index: LogIndex) -> Int? {
+            index < lastRejected ? rounds : nil
+        }
     }
 
     var leader = NodeID.none
@@ -65,8 +83,7 @@ struct LogRepair: Sendable {
         case .appendRejected(let previous, let ours, _, let sender):
             guard let offset = offset(of: node, behind: sender) else { return nil }
             answers.note(fact, at: node)
-            lagging[offset].rejections += 1
-            lagging[offset].highestRejected = max(lagging[offset].highestRejected, previous.index)
+            lagging[offset].reject(previous.index)
             let stage = passed.pass(ours.term == 0 ? .rejectedAsMissing : .rejectedForTerm)
             return stage.map { .stage($0) } ?? .repetition
         case .conflictTruncated(let sender, _, _, _) where offset(of: node, behind: sender) != nil:
@@ -196,7 +213,8 @@ extension Simulation {
             message: number, event: eventCount, step: steps, leader: message.from,
             follower: message.to, previous: message.position,
             entryCount: fields?.count ?? message.entries.count,
-            isRetry: message.index < follower.highestRejected, rejections: follower.rejections)
+            isRetry: message.index < follower.highestRejected,
+            rejections: follower.rejections(before: message.index))
     }
 
     /// Under the paper's rules, a follower rejects the heartbeats between a snapshot's chunks. They

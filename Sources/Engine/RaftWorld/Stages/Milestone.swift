@@ -1,6 +1,10 @@
 /// A stage of an election, a log repair, the user's request, a compaction or a snapshot that an
 /// event begins or ends. Stepping stops at such an event.
 package enum Milestone: UInt8, Hashable, Sendable {
+    /// A node begins a campaign by itself. Its stop comes later, at `votesRequested`.
+    case campaignBegun
+    /// A campaign's first request. It is minor if a rival from the same instant has asked already.
+    case votesRequested
     case voteGranted, voteLost, voteCounted, leaderAnnounced
     case probeSent, rejectedAsMissing, rejectedForTerm, retrySent, matchSent, repaired
     case proposed, persisted, entrySent, copied, committed, replied, commitLearned
@@ -20,7 +24,7 @@ package enum Milestone: UInt8, Hashable, Sendable {
     package var isStory: Bool {
         switch self {
         case .proposed, .persisted, .entrySent, .copied, .commitLearned, .appliedByFollowers,
-            .commitSaved, .deletedEverywhere, .voteLost:
+            .commitSaved, .deletedEverywhere, .voteLost, .votesRequested:
             false
         default: true
         }

@@ -8,6 +8,9 @@ struct ToldVotes: Hashable, Sendable {
     fileprivate var wasIgnored = false
     /// Whether the term's victory came before this campaign, which is then a story of its own.
     var followsVictory = false
+    /// When it was marked as `campaignBegun`; nil if it has no stop at its requests.
+    fileprivate var begunAt: VirtualTime?
+    fileprivate var hasAsked = false
 }
 
 /// An election is told by the votes that decide it, and a round of pre-votes only by its start and
@@ -28,7 +31,36 @@ extension Simulation {
             return noteCount(of: count.voter, making: count.grants, in: index)
         }
         guard case .roleChanged(let change) = fact else { return .unmarked }
+        if stopsAtRequests(change, at: node), let index = campaigns.running(at: node) {
+            let time: VirtualTime = now
+            campaigns[index].told.begunAt = time
+            return .stage(.campaignBegun)
+        }
         return isDefeatInContest(change, at: node) ? .minor : .unmarked
+    }
+
+    private func stopsAtRequests(_ change: RoleChange, at node: NodeID) -> Bool {
+        guard change.to == .candidate || change.to == .preCandidate else { return false }
+        // A user's action is a stop in itself, and a second one would cost a key press.
+        let isOrdered: Bool = change.reason == .campaignOrdered || change.reason == .manualTimeout
+        // An observed node has no phases, so its requests leave in the same step.
+        return !isOrdered && !isObserved && quorum(of: node).voters != [node]
+    }
+
+    /// Marks the event that has just sent a message, if that is a running campaign's first request.
+    @inline(never)
+    mutating func noteFirstRequest(_ message: Message, in trace: inout [Event]) {
+        guard !message.kind.isResponse, let index = campaigns.running(at: message.from),
+            case let campaign = campaigns[index], let start = campaign.told.begunAt,
+            !campaign.told.hasAsked,
+            campaign.term == message.term, campaign.isPreVote == message.kind.isAboutPreVotes
+        else { return }
+        let followsRival: Bool = campaigns.all.contains {
+            $0.told.hasAsked && $0.told.begunAt == start
+        }
+        campaigns[index].told.hasAsked = true
+        guard recordsEvents else { return }
+        trace[trace.endIndex - 1].take(StoryMark(milestone: .votesRequested, isMinor: followsRival))
     }
 
     private mutating func note(_ answer: VoteAnswer, of voter: NodeID) -> StoryMark {

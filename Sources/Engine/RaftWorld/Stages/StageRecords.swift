@@ -13,6 +13,8 @@ struct StageRecords: Sendable {
     var crashTimes: [NodeID: VirtualTime] = [:]
     /// The term and the vote that each node has last written, or restarted with.
     var savedVotes: [NodeID: (term: Term, vote: NodeID)] = [:]
+    /// Each node's latest deletion of conflicting entries.
+    var deletions: [NodeID: (event: Int, entries: [Position])] = [:]
     /// Each simulated node after its last move.
     var outlines: [NodeOutline?] = []
 }
@@ -57,6 +59,9 @@ extension Simulation {
         case .fact(let fact):
             if case .election(let decision) = fact { election = noteElection(decision, at: node) }
             if election.milestone != nil || election.isRepeat { return election }
+            if case .follower(.conflictTruncated(_, let first, let last, _)) = fact {
+                noteDeletion(from: first, through: last, at: node, event: number)
+            }
             if let mark = noteRepair(fact, at: node) { return mark }
             let time = now
             if stages.repeats.note(fact, of: node, at: time) {
@@ -82,7 +87,7 @@ extension Simulation {
         mark.keepsTermAndVote = noteSavedVote(kind, at: node)
         if mark.milestone == nil {
             mark.isMinor =
-                election.isMinor || isEarlyCommitOfBurst(kind, at: node)
+                mark.isMinor || election.isMinor || isEarlyCommitOfBurst(kind, at: node)
                 || repeatsCompaction(kind, at: node)
         }
         return mark

@@ -63,6 +63,7 @@ struct AttachedHeadline: Localizing {
             return world.votes(for: node).map { .victory(news, voters: $0.granted) }
         case .partitioned: return .partition(news, world.clusterQuorum)
         case .rejoined, .healed, .linkMended:
+            if let found = Disagreement(in: world) { return .confrontation(news, found) }
             guard let leader = world.currentLeader else { return .reconnection(news, nil) }
             return lag(behind: leader).map { .reconnection(news, $0) }
         case .commits:

@@ -216,11 +216,11 @@ package struct UncommittedEntries: Sendable {
 
 /// The most notable way in which the other members' logs differ from the current leader's.
 package struct FollowerLag: Sendable {
-    package enum Kind: Sendable { case late, down, ahead, alone, equal, membersEqual }
+    package enum Kind: Sendable { case conflicting, late, down, ahead, alone, equal, membersEqual }
 
     package let leader: NodeID
     package let kind: Kind
-    /// The members that are late, down or ahead.
+    /// The members whose logs differ in that way.
     package let nodes: NodeSet
     package let reachesMajority: Bool
 
@@ -232,6 +232,10 @@ package struct FollowerLag: Sendable {
             $0.id != leader && own.configuration.members.contains($0.id)
         }
         let differences: [(Kind, [NodeState])] = [
+            (
+                .conflicting,
+                others.filter { $0.isUp && standings[$0.id.arrayIndex]?.conflict != nil }
+            ),
             (.late, others.filter { $0.isUp && standings[$0.id.arrayIndex]?.missing != nil }),
             (.down, others.filter { !$0.isUp }),
             (.ahead, others.filter { $0.last != own.last }),

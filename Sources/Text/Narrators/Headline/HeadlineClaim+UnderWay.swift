@@ -40,8 +40,13 @@ extension HeadlineClaim {
         let role: Role = campaign.isPreVote ? .preCandidate : .candidate
         let rivals = CampaignProgress.all(role, in: world).filter { $0.term == campaign.term }
         guard rivals.count > 1 else { return .campaign(campaign, start) }
-        let isLost: Bool = !campaign.isPreVote && world.nobodyCanWin(campaign.term)
-        return isLost ? .lostContest(rivals) : .contest(rivals)
+        guard !campaign.isPreVote, world.nobodyCanWin(campaign.term) else {
+            return .contest(rivals)
+        }
+        let areAlone: Bool = rivals.allSatisfy {
+            world.campaigns.latest(of: $0.node)?.supporters == [$0.node]
+        }
+        return .lostContest(rivals, areAlone: areAlone)
     }
 
     static func transfer(at leader: Raft, in world: Simulation) -> Self? {

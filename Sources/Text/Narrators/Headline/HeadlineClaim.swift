@@ -21,6 +21,8 @@ package enum HeadlineClaim: Sendable {
     case cut(from: NodeID, to: NodeID, isOneWay: Bool)
     /// Links are restored. The lag is nil if there is no current leader.
     case reconnection(HeadlineEvent, FollowerLag?)
+    /// Links are restored between nodes that disagree.
+    case confrontation(HeadlineEvent, Disagreement)
     case held(from: NodeID, to: NodeID)
     case victory(HeadlineEvent, voters: NodeSet)
     case campaign(CampaignProgress, Start)
@@ -29,16 +31,17 @@ package enum HeadlineClaim: Sendable {
     /// Several candidates or several pre-candidates for one term.
     case contest([CampaignProgress])
     /// None of the candidates of one term can win it.
-    case lostContest([CampaignProgress])
+    /// - Parameter areAlone: whether no other node has voted for any of them.
+    case lostContest([CampaignProgress], areAlone: Bool)
     /// The leader is the first to commit these entries.
     case commit(NodeID, ClosedRange<LogIndex>, holders: NodeSet)
     /// The leader, and every member that it reaches, have applied the entry that it committed.
     case applied(LogIndex, by: NodeSet)
     case backlog(UncommittedEntries)
     case write(WriteClaim)
-    /// A follower deletes entries; the entries of the `lost` requests can never be committed.
+    /// A follower deletes entries.
     /// - Parameter hasCaughtUp: whether it has since acknowledged the leader's whole log.
-    case deletion(HeadlineEvent, lost: [RequestRecord], hasCaughtUp: Bool)
+    case deletion(HeadlineEvent, lost: LostCommands, hasCaughtUp: Bool)
     case stage(StageClaim)
     /// The fault that the first claim reports has interrupted a snapshot.
     indirect case interruption(HeadlineClaim, SnapshotProgress)
@@ -198,7 +201,8 @@ package enum HeadlineClaim: Sendable {
         case .network(.linkChanged(let from, let to, true)):
             return .cut(from: from, to: to, isOneWay: !world.network[to, from].isCut)
         case .network where news.topic == .partitioned: return .partition(news, world.clusterQuorum)
-        case .network where [.rejoined, .healed, .linkMended].contains(news.topic):
+        case .network where news.topic.isReconnection:
+            if let found = Disagreement(in: world) { return .confrontation(news, found) }
             return .reconnection(
                 news, world.currentLeader.map { FollowerLag(behind: $0, in: world) })
         default:
@@ -239,7 +243,13 @@ package enum HeadlineClaim: Sendable {
             }
             // Another try leaves the list of pre-candidates as it was, so the node is named.
             let isRetry: Bool = change.from == .preCandidate && change.to == .preCandidate
-            return isRetry ? .campaign(own, .again) : race(of: own, .now, in: world)
+            if isRetry { return .campaign(own, .again) }
+            // A rival may have begun while this node wrote its vote. Its stop names them all.
+            let hasNewerRival: Bool = world.campaigns.all.contains {
+                $0.id > news.event.number && $0.outcome == .running && $0.term == own.term
+                    && $0.isPreVote == own.isPreVote
+            }
+            return hasNewerRival ? .campaign(own, .now) : race(of: own, .now, in: world)
         case .pending: return .backlog(UncommittedEntries(of: raft, in: world))
         case .handsOver: return transfer(at: raft, in: world)
         case .readWaits: return waitingRead(at: raft)
@@ -257,9 +267,7 @@ package enum HeadlineClaim: Sendable {
             return claim(about: commit, at: node, since: news.event.time, world, access)
         }
         if let deletion = news.event.deletion {
-            let lost = world.lostRequests(access) {
-                deletion.entries.contains($0.index) && $0.term >= deletion.first.term
-            }
+            let lost = LostCommands(deletion, in: news.event, world, access)
             let match = world.indexes(of: node.id, at: deletion.leader)?.match
             return .deletion(
                 news, lost: lost, hasCaughtUp: match == world.state(of: deletion.leader).lastIndex)
@@ -350,35 +358,5 @@ package enum HeadlineClaim: Sendable {
         if world.awaitsManualTimeout { return .manualTimeouts }
         if world.isNextTimeoutUncertain { return .leaderless }
         return .nextTimeout(world.nextTimeout?.nodes ?? [])
-    }
-}
-
-extension Simulation {
-    /// The requests with such an entry that is not committed, and is in no log and no message any
-    /// more. A request that its client has sent again does not count.
-    fileprivate func lostRequests(_ access: SimulatorAccess, where matches: (Position) -> Bool)
-        -> [RequestRecord]
-    {
-        requests.records.filter { record in
-            guard let entry = record.position, matches(entry), !fate(of: entry).isCommitted
-            else { return false }
-            let isRetried =
-                record.client != nil
-                && requests.records.contains {
-                    $0.number > record.number && $0.payload == record.payload
-                }
-            guard !isRetried else { return false }
-            return fate(of: entry).isSuperseded && isSafetyGuaranteed
-                || !nodes.contains { $0.mayRecover(entry, access) }
-                    && !network.flights.contains { $0.message.carries(entry) }
-        }
-    }
-}
-
-extension Node {
-    /// Whether an entry is in its log, still on its disk, or in its queue.
-    fileprivate func mayRecover(_ entry: Position, _ access: SimulatorAccess) -> Bool {
-        status(access).log.matches(entry) || peer(access).disk.log.matches(entry)
-            || hasQueued(entry)
     }
 }

@@ -183,6 +183,7 @@ extension HeadlineEvent {
             guard beginsMove else { continue }
             defer { end = start }
             guard let subject = MoveNews(in: Array(events[start..<end])).subject() else { continue }
+            guard !events[end...].contains(where: { $0.outdates(subject) }) else { return nil }
             let news = HeadlineEvent(about: subject, in: world, events)
             return news?.holds(in: world, access) == true ? news : nil
         }
@@ -200,6 +201,13 @@ extension HeadlineEvent {
 }
 
 extension Event {
+    /// Whether History shows this vote or commit below an earlier one, although it is no stop.
+    fileprivate func outdates(_ earlier: Event) -> Bool {
+        guard isMinor, level == .story else { return false }
+        return voteAnswer != nil && earlier.voteAnswer != nil
+            || commitAdvance != nil && earlier.commitAdvance != nil
+    }
+
     /// Merges this commit with a later one by the same node at the same moment.
     /// - Returns: nil for any other two events.
     fileprivate func merged(with later: Event) -> Event? {

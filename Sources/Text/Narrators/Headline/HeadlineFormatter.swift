@@ -46,9 +46,15 @@ package struct HeadlineFormatter: Localizing {
         return headline(claim, in: world)
     }
 
-    /// What stands in the way takes the place of a routine detail.
+    /// A lost term, or what stands in the way, takes the place of a routine detail.
     func headline(_ claim: HeadlineClaim, in world: Simulation) -> Headline {
         var headline: Headline = headline(claim)
+        if let campaign = claim.candidate.flatMap(world.campaigns.latest), !campaign.isPreVote,
+            world.nobodyCanWin(campaign.term)
+        {
+            headline.more = say("playback.termLost", ["term": campaign.term])
+            return headline
+        }
         if let subject = claim.routineSubject, let obstacle = Obstacle(in: world),
             obstacle.blocks(subject)
         {
@@ -98,6 +104,8 @@ package struct HeadlineFormatter: Localizing {
             return headline(news, [("majority", majority(of: quorum))])
         case .reconnection(let news, let lag):
             return headline(news, [("lag", lag.map(clause) ?? say("headline.lag.nobodyLeads"))])
+        case .confrontation(let news, let disagreement):
+            return headline(news, [("lag", disagreement.sentence(l10n))])
         case .cut(let from, let to, let isOneWay): return headline(ofCut: from, to, isOneWay)
         case .held(let from, let to): return headline(.held, [("from", from), ("to", to)])
         case .victory(let news, let voters):
@@ -195,8 +203,11 @@ package struct HeadlineFormatter: Localizing {
                 text: say("headline.leadsWithoutVote", ["leader": leader]),
                 more: say("headline.leadsWithoutVoteMore"))
         case .joint(let wait): return Headline(text: say("headline.staysJoint"), more: reason(wait))
-        case .lostContest(let rivals):
-            return Headline(text: say("why.noneCanWin", ["names": l10n.names(rivals.map(\.node))]))
+        case .lostContest(let rivals, let areAlone):
+            let nodes: String = l10n.names(rivals.map(\.node))
+            return Headline(
+                text: say("headline.competeInVain", ["nodes": nodes, "term": rivals[0].term]),
+                more: areAlone ? say("headline.competeInVainMore") : "")
         case .nextTimeout(let nodes) where nodes.count == 1:
             return Headline(
                 text: say("why.nobodyLeadsTimerIs", ["next": nodes[0]]),
@@ -366,6 +377,10 @@ package struct HeadlineFormatter: Localizing {
         }
         let text: String = say(
             "headline.compete", ["nodes": nodes, "term": term, "count": rivals.count])
+        // A bare "0 of 5 votes" would contradict a card that says whom the node has voted for.
+        guard !rivals.contains(where: { $0.grants.isEmpty }) else {
+            return Headline(text: text, more: say("headline.ownVotes"))
+        }
         let isOpen: Bool = !rivals.contains { $0.quorum.isReached(by: $0.grants) }
         guard rivals.count <= Self.mostRivalsWithTally else {
             return Headline(text: text, more: isOpen ? say("headline.competeOpen") : "")
@@ -389,10 +404,13 @@ package struct HeadlineFormatter: Localizing {
     // MARK: Entries
 
     private func headline(
-        ofDeletion news: HeadlineEvent, losing lost: [RequestRecord], hasCaughtUp: Bool
+        ofDeletion news: HeadlineEvent, losing lost: LostCommands, hasCaughtUp: Bool
     ) -> Headline {
-        let why = lost.last.map {
-            say("headline.lostInConflict", count: lost.count, ["command": write($0)])
+        let count: Int = lost.requests.count
+        let why = lost.requests.last.map {
+            count > 1 && !lost.isComplete
+                ? say("headline.severalLostInConflict")
+                : say("headline.lostInConflict", count: count, ["command": write($0)])
         }
         var headline = headline(news, why.map { [("why", $0)] } ?? [])
         if hasCaughtUp, let deletion = news.event.deletion {
@@ -504,6 +522,7 @@ package struct HeadlineFormatter: Localizing {
     private func clause(_ lag: FollowerLag) -> String {
         let (count, nodes) = (lag.nodes.count, l10n.names(lag.nodes))
         return switch lag.kind {
+        case .conflicting: say("headline.lag.conflicting", count: count, ["nodes": nodes])
         case .late: say("headline.lag.late", count: count, ["nodes": nodes])
         case .down: say("headline.lag.down", count: count, ["nodes": nodes])
         case .ahead:

@@ -1,11 +1,9 @@
 import RaftSim
 
-/// What keeps the cluster, or a part of it, from electing a leader or committing an entry. It
-/// depends only on faults and roles, so it stays the same from one term to the next.
+/// What keeps the cluster, or a part of it, from electing a leader or committing an entry.
 package enum Obstacle: Equatable, Sendable {
     case tooFewRunning(NodeSet, Quorum)
-    /// A leader or candidate can't reach a majority. The nodes are all that can't, because they
-    /// take turns as candidates.
+    /// These leaders and candidates can't reach a majority. A follower asks nobody.
     case cutOff(NodeSet)
 
     /// - Returns: nil if there is none. A log doesn't tell which nodes and links work.
@@ -18,13 +16,26 @@ package enum Obstacle: Equatable, Sendable {
             self = .tooFewRunning(running.intersection(quorum.voters), quorum)
             return
         }
-        let campaigners: [NodeID] = running.filter {
-            world.state(of: $0).role.map { $0 != .follower } ?? false
+        let stuck: [NodeID] = running.filter { Self.isStuck($0, in: world) }
+        // One that a rival has outdated is about to be a follower.
+        let lasting: [NodeID] = stuck.filter { node in
+            let later: NodeSet = world.members(beyondTermOf: node)
+            return later.intersection(NodeSet(stuck)).intersection(world.reachable(from: node))
+                .isEmpty
         }
-        guard !campaigners.allSatisfy(world.reachesMajority) else { return nil }
-        let voters: NodeSet = running.intersection(world.clusterQuorum.voters)
-        self = .cutOff(
-            NodeSet(voters.union(NodeSet(campaigners)).filter { !world.reachesMajority($0) }))
+        guard !lasting.isEmpty else { return nil }
+        self = .cutOff(NodeSet(lasting))
+    }
+
+    private static func isStuck(_ node: NodeID, in world: Simulation) -> Bool {
+        let role: Role? = world.state(of: node).role
+        return role != nil && role != .follower && !world.reachesMajority(node)
+    }
+
+    /// Whether its sentence is still true, although other nodes may be cut off too by now.
+    func holds(in world: Simulation) -> Bool {
+        guard case .cutOff(let nodes) = self else { return self == Obstacle(in: world) }
+        return nodes.allSatisfy { Self.isStuck($0, in: world) }
     }
 
     /// Whether it is in the way of all of some nodes. No nodes stand for the whole cluster.
@@ -49,13 +60,24 @@ package enum Obstacle: Equatable, Sendable {
 }
 
 extension HeadlineClaim {
+    /// The one candidate whose campaign it reports a start or a vote of.
+    var candidate: NodeID? {
+        switch self {
+        case .campaign(let campaign, _): campaign.node
+        case .vote(let vote): vote.campaign.node
+        case .stepDown(let vote): vote.isGranted ? vote.candidate : nil
+        case .happened(let event): event.milestone == .voteLost ? event.candidate : nil
+        default: nil
+        }
+    }
+
     /// The nodes that its second line is about, if that has only a routine detail or is blank.
     /// It is empty for a detail about the whole cluster, and nil for a reason.
     var routineSubject: NodeSet? {
         switch self {
         case .campaign(let campaign, _): campaign.routineSubject
         case .vote(let vote): vote.isCounted ? vote.campaign.routineSubject : [vote.campaign.node]
-        case .contest(let rivals), .lostContest(let rivals): NodeSet(rivals.map { $0.node })
+        case .contest(let rivals), .lostContest(let rivals, _): NodeSet(rivals.map { $0.node })
         case .backlog(let backlog): backlog.isRoutine ? [backlog.leader] : nil
         case .write(let write): write.backlog.flatMap { $0.isRoutine ? [$0.leader] : nil }
         case .happened(let event): event.node == .none ? [] : [event.node]

@@ -52,8 +52,11 @@ package struct News {
     /// Whether `s` passes it although History may list it.
     var isMinor: Bool { event.isMinor && !isAction }
 
-    /// Whether `s` stops at its move.
-    var endsStep: Bool { !isMinor && (event.milestone != nil || event.level == .story) }
+    /// Whether it is worth a stop. A campaign is news when it begins, wherever its stop is.
+    var endsStep: Bool {
+        guard !isMinor, event.milestone != .votesRequested else { return false }
+        return event.milestone != nil || event.level == .story
+    }
 
     /// Whether the timeline keeps it however old it is. Commits are too many for that.
     var isTurningPoint: Bool { kind.isTurningPoint }

@@ -26,7 +26,8 @@ struct NewsKind {
         case .network(let change): classify(change, of: event)
         case .store(let work): classify(work)
         case .transfer(.transferStarted): playing = .onlyAsStage
-        case .client(.clientSent): isAction = event.cause == 0
+        // A workload's requests are minor.
+        case .client(.clientSent): isAction = event.cause == 0 && !event.isMinor
         case .transfer, .client: break
         case .observed(let news): classify(news)
         case .cluster(let change):

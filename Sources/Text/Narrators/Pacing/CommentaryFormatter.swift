@@ -2,7 +2,7 @@ import RaftSim
 import TerminalUI
 
 /// The one short sentence of a moving picture. It reports an event and never a state, so the
-/// picture can't contradict it. The second line has only what stands in the way.
+/// picture can't contradict it. Under a workload it names no index, which would soon be an old one.
 package struct CommentaryFormatter: Localizing {
     package let l10n: Localizer
 
@@ -20,24 +20,56 @@ package struct CommentaryFormatter: Localizing {
         -> Headline
     {
         guard !history.world.verdict.isStopped else { return usual() }
+        let world: Simulation = history.world
         let text: String
         switch commentary {
         case .silence: return Headline(text: "")
         // For a log, the second line is all that says who leads.
-        case .state where history.world.source == .log: return usual()
-        case .state: text = usual().text
-        case .noLeader:
-            text = say(history.world.isObserved ? "seen.nobodyLeads" : "live.nobodyLeads")
-        case .event(let main):
-            let sentence: String =
-                l10n.fitting(Self.columns, .unicode, tried: l10n.brevity) {
-                    let formatter = CommentaryFormatter($0)
-                    return formatter.ownSentence(main, in: history.world)
-                        ?? formatter.row(of: main, in: history)
-                }
-            text = l10n.capitalized(sentence)
+        case .state where world.source == .log: return usual()
+        case .state: text = world.workload == nil ? usual().text : leadership(in: world)
+        case .noLeader: text = say(world.isObserved ? "seen.nobodyLeads" : "live.nobodyLeads")
+        case .event(let main): return headline(of: main, in: history)
         }
-        return Headline(text: text, more: Obstacle(in: history.world)?.sentence(l10n) ?? "")
+        return Headline(text: text, more: Obstacle(in: world)?.sentence(l10n) ?? "")
+    }
+
+    private func headline(of main: MainEvent, in history: History) -> Headline {
+        let sentence: String = l10n.fitting(Self.columns, .unicode, tried: l10n.brevity) {
+            let formatter = CommentaryFormatter($0)
+            return formatter.sentenceWithoutIndex(main, in: history.world)
+                ?? formatter.ownSentence(main, in: history.world)
+                ?? formatter.row(of: main, in: history)
+        }
+        let remark: Remark? = main.remark?.holds(in: history.world) == true ? main.remark : nil
+        return Headline(text: l10n.capitalized(sentence), more: remark?.sentence(l10n) ?? "")
+    }
+
+    /// The state without the logs, which a workload changes in every frame.
+    private func leadership(in world: Simulation) -> String {
+        guard let leader = world.currentLeader, let term = world.currentTerm,
+            HeadlineClaim.challengedLeadership(in: world) == nil
+        else { return HeadlineFormatter(l10n).commentary(world) }
+        return Deed.victory(term).sentence(by: [leader], l10n)
+    }
+
+    /// Nil if the event's usual sentence names no index, or if no later one is about to pass that.
+    private func sentenceWithoutIndex(_ main: MainEvent, in world: Simulation) -> String? {
+        let event: Event = main.event
+        if main.isOneOfManyCommits(in: world) {
+            return say("playback.commits", ["node": event.node])
+        }
+        guard world.workload != nil else { return nil }
+        if event.deletion != nil { return say("playback.deletesSome", ["node": event.node]) }
+        if event.news.topic == .heldBack { return say("playback.holdsBack", ["node": event.node]) }
+        if let leader = event.acceptedAppend?.leader {
+            return say("playback.accepts", ["node": event.node, "leader": leader])
+        }
+        guard event.milestone == .appliedByFollowers, let request = world.userRequest(of: event)
+        else { return nil }
+        let command: String = UserRequestFormatter(request, l10n).subject
+        return say(
+            "ending.followersApplied", count: main.nodes.count,
+            ["nodes": l10n.names(main.nodes, most: 3), "command": command])
     }
 
     /// Nil if History's sentence will do.

@@ -11,13 +11,14 @@ package struct MainEvent: Sendable {
     private(set) var surroundings: [Event]
     /// The nodes that have done the same together, such as simultaneous candidates.
     package internal(set) var nodes: NodeSet
+    var remark: Remark?
 
     /// - Parameter hasWorkload: whether clients fill the log again and again.
     /// - Returns: nil if the move has no main event.
     init?(in move: [Event], hasWorkload: Bool) {
         guard let trigger = move.first else { return nil }
         let best: Event? = MoveNews(in: move).subject { $0.news.isPlayed(hasWorkload: hasWorkload) }
-        followsAction = trigger.isToldAsAction(hasWorkload: hasWorkload)
+        followsAction = trigger.isToldAsAction
         guard best != nil || followsAction else { return nil }
         event = best ?? trigger
         isAction = followsAction && ![.role(.candidate), .role(.leader)].contains(event.news.sort)
@@ -28,6 +29,14 @@ package struct MainEvent: Sendable {
     /// Both reasons for a rejection have the same sentence, so they count as one sort.
     var sort: News.Sort {
         event.rejectedAppend == nil ? event.news.sort : .stage(.rejectedAsMissing)
+    }
+
+    /// Whether it stands for the commits that follow too, so that no one index is its subject.
+    package func isOneOfManyCommits(in world: Simulation) -> Bool {
+        var index: LogIndex? = event.commitAdvance?.last.index
+        if case .observed(.committed(let reported)) = event.kind { index = reported }
+        guard let index else { return false }
+        return world.workload != nil || world.state(of: event.node).commit ?? 0 > index
     }
 
     /// Takes in a later event, if a viewer sees the two as one.
@@ -53,9 +62,8 @@ package struct MainEvent: Sendable {
 
 extension Event {
     /// For the first event of a move, whether playback takes it for an action. That leaves out
-    /// the cluster's setup and a workload, and includes a dropped message.
-    func isToldAsAction(hasWorkload: Bool) -> Bool {
-        if hasWorkload, case .client = kind { return false }
+    /// the cluster's setup, and includes a dropped message.
+    var isToldAsAction: Bool {
         if lostMessage?.reason == .dropped { return true }
         return news.isAction && level ?? .phases < .phases
     }

@@ -31,11 +31,14 @@ struct MainEventFinder: Sendable {
         return .new
     }
 
-    /// Adds to the latest event who has applied its entry, which only the cluster knows.
-    mutating func nameAppliers(in world: Simulation) {
-        guard let event = latest?.event, event.milestone == .appliedByFollowers,
-            let entry = world.entry(of: event)
-        else { return }
+    /// Adds to the latest event what only the cluster knows: its remark, and who has applied its
+    /// entry.
+    mutating func completeLatest(in world: Simulation) {
+        guard let event = latest?.event else { return }
+        latest?.remark = Remark(on: event, in: world)
+        guard event.milestone == .appliedByFollowers, let entry = world.entry(of: event) else {
+            return
+        }
         latest?.nodes = world.appliers(of: entry.position).subtracting([entry.leader]).union([
             event.node
         ])

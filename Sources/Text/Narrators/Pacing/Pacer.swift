@@ -24,6 +24,8 @@ package struct Pacer: Sendable {
     private var now: VirtualTime
     /// How long the latest sentence has yet to stay, at the usual speed.
     private var readingTimeLeft: Double = 0
+    /// The second line that the previous sentence had. It needs no second reading.
+    private var knownRemark: Remark?
     private var lastActivity: VirtualTime?
     private var hasSettled: Bool
     /// Whether the last move was at a main event's instant. Another may then belong to that event,
@@ -36,7 +38,8 @@ package struct Pacer: Sendable {
     private static let leaderlessSlowdown: Double = 2
 
     /// Starts at the cursor, with the last main event before it.
-    package init(at history: History) {
+    /// - Parameter earlier: the pacer that it takes over from. What that has told needs less time.
+    package init(at history: History, after earlier: Pacer? = nil) {
         finder = MainEventFinder(in: history.world)
         place = history.place
         now = history.world.now
@@ -46,7 +49,8 @@ package struct Pacer: Sendable {
         }
         let hasJustActed: Bool =
             finder.latest?.followsAction == true && finder.latest?.event.time == now
-        if !hasJustActed { readingTimeLeft = 0 }
+        knownRemark = earlier?.readRemark
+        readingTimeLeft = hasJustActed ? readingTime : 0
         hasSettled =
             finder.latest == nil
             ? !history.world.leaders.isEmpty : isQuiet && history.world.leaderReachesMajority
@@ -116,25 +120,42 @@ package struct Pacer: Sendable {
     private mutating func read(_ move: [Event], in history: History) -> Bool {
         let rules: RuleSet = finder.rules
         guard move.contains(where: { $0.endsGap(under: rules) }) else { return false }
-        let isNew: Bool = findMainEvent(in: move, of: history)
+        let remark: Remark? = finder.latest?.remark
+        let finding: MainEventFinder.Finding = findMainEvent(in: move, of: history)
+        let isNew: Bool = finding == .new
         if isNew || move.contains(where: { $0.isActivity(under: rules) }) {
             lastActivity = move[0].time
         }
-        guard isNew else { return false }
-        finder.nameAppliers(in: history.world)
-        readingTimeLeft = Stretch.readingTime
-        hasSettled = false
-        return true
+        guard finding != .nothing else { return false }
+        finder.completeLatest(in: history.world)
+        if isNew {
+            knownRemark = remark
+            hasSettled = false
+        }
+        if isNew || finder.latest?.remark != remark { readingTimeLeft = readingTime }
+        return isNew
     }
 
-    /// - Returns: whether the move has a new main event.
-    private mutating func findMainEvent(in move: [Event], of history: History) -> Bool {
+    private mutating func findMainEvent(in move: [Event], of history: History)
+        -> MainEventFinder.Finding
+    {
         var advanced: MainEventFinder = finder
         let finding: MainEventFinder.Finding = advanced.read(move)
         // Looking ahead is costly, so it is done only for a vote that playback would announce.
-        if finding != .nothing, history.isVoteTooLate(in: move) { return false }
+        if finding != .nothing, history.isVoteTooLate(in: move) { return .nothing }
         finder = advanced
-        return finding == .new
+        return finding
+    }
+
+    /// The last second line that has had its reading time.
+    private var readRemark: Remark? { readingTimeLeft == 0 ? finder.latest?.remark : knownRemark }
+
+    /// How long it takes to read what is new in the latest headline.
+    private var readingTime: Double {
+        guard let remark = finder.latest?.remark, remark != knownRemark else {
+            return Stretch.readingTime
+        }
+        return Stretch.readingTime + remark.readingTime
     }
 
     /// Whether the brief news in the usual headline has expired.
@@ -241,7 +262,7 @@ extension History {
             let move: [Event] = events(ofMove: number + 1)
             guard let trigger = move.first else { continue }
             guard world.now - trigger.time <= span else { break }
-            if trigger.isToldAsAction(hasWorkload: world.workload != nil) {
+            if trigger.isToldAsAction {
                 span = world.now - trigger.time
             }
             recent.append(move)

@@ -55,8 +55,8 @@ struct RepairFormatter: Localizing {
         let retry = say(
             startsAtNextIndex ? "repair.lowers" : "repair.retries",
             ["leader": probe.leader, "node": probe.follower, "index": probe.previous.index + 1])
-        guard probe.rejections > 1 else { return retry }
-        return say("repair.afterRejections", ["rejections": probe.rejections, "retry": retry])
+        guard let rejections = probe.rejections, rejections > 1 else { return retry }
+        return say("repair.afterRejections", ["rejections": rejections, "retry": retry])
     }
 
     private func contents(of probe: RepairProbe) -> String {

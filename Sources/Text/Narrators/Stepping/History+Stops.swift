@@ -98,7 +98,7 @@ extension History {
         for number in (max(0, moves - History.recalledMoves)..<moves).reversed() {
             let move: [Event] = events(ofMove: number + 1)
             recent.append(move)
-            if !MoveNews(in: move).events.isEmpty { break }
+            if StepTarget.stages.news(in: move) != nil { break }
         }
         return recent.reversed()
     }

@@ -18,7 +18,10 @@ package enum StepTarget: Hashable, Sendable {
     /// The event of a move or a row that ends a step.
     package func news(in events: [Event]) -> Event? {
         switch self {
-        case .stages: return MoveNews(in: events).subject()
+        case .stages:
+            let subject: Event? = MoveNews(in: events).subject()
+            if let subject, subject.milestone != .campaignBegun { return subject }
+            return events.first { $0.milestone == .votesRequested && !$0.isMinor }
         case .rows(let detail, let node):
             return events.first { event in
                 if event.kind.isViolation || event.kind.finding != nil { return true }

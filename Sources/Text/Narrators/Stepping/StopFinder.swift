@@ -7,6 +7,9 @@ import RaftSim
 /// - With `StepTarget.stages`, the stop comes after the node has sent its messages, or has told
 ///   Raft what it applied, if it does that at the same instant and no other news intervenes.
 ///   A granted vote waits for its reply even if that takes a disk write.
+/// - With that target, a campaign's stop is where it sends its requests, which is after it has
+///   counted its own vote. Campaigns that begin at one instant share the stop of the last to send.
+///   A campaign that the user has ordered has its stop at that action.
 /// - With that target, the last change of a node before a lull or an action is a stop too.
 ///
 /// The stops depend only on the events, so they are the same in both directions, and on a replay.
@@ -37,6 +40,8 @@ package struct StopFinder: Sendable {
         let lastPhase: LoopEvent?
         /// The number of the event that has granted a vote, until the reply is sent.
         let unsentVote: Int?
+
+        var isAboutCampaigns: Bool { stop.event.milestone == .votesRequested }
 
         /// Whether a move shows the effect of the stop's news.
         func isCompleted(by move: [Event]) -> Bool {
@@ -72,6 +77,11 @@ package struct StopFinder: Sendable {
         if let news = target.news(in: events) {
             openStop(for: news, in: events)
             if isObserved { finish() }
+        } else if let start = events.last(where: { $0.milestone == .campaignBegun }),
+            target == .stages
+        {
+            // This is the campaign's stop only if it never sends a request, as after a crash.
+            lastChange = StepStop(moves: moves, event: start)
         } else if target == .stages, let change = events.last(where: \.changesNode),
             !events.contains(where: \.isAftermathOfElection)
         {
@@ -88,7 +98,8 @@ package struct StopFinder: Sendable {
     /// - Returns: whether this move has become part of the open stop.
     private mutating func postponeOpenStop(to events: [Event], _ trigger: Event) -> Bool {
         guard let current = open else { return false }
-        let patience: Duration = current.unsentVote == nil ? .zero : lull
+        let awaitsWrite: Bool = current.unsentVote != nil || current.isAboutCampaigns
+        let patience: Duration = awaitsWrite ? lull : .zero
         guard trigger.time <= current.trigger.time + patience else {
             closeOpenStop()
             return false
@@ -102,10 +113,23 @@ package struct StopFinder: Sendable {
             closeOpenStop()
             return false
         }
+        if current.isAboutCampaigns { return addRival(in: events, to: current.stop) }
         guard current.isCompleted(by: events) else { return false }
         open?.stop.moves = moves
         lastChange = nil
         closeOpenStop()
+        return true
+    }
+
+    /// - Returns: whether another candidate of the open stop sends its requests in this move.
+    private mutating func addRival(in move: [Event], to stop: StepStop) -> Bool {
+        guard let request = move.first(where: { $0.milestone == .votesRequested }) else {
+            return false
+        }
+        // The stop is about the campaign that has begun last, so that History ends with its row.
+        open?.stop = StepStop(
+            moves: moves, event: request.cause > stop.event.cause ? request : stop.event)
+        lastChange = nil
         return true
     }
 

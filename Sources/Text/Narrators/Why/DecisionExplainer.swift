@@ -136,7 +136,12 @@ package struct DecisionExplainer: Localizing {
 
     /// What decides between the ends of two logs: their last terms, or else their last indices.
     private func comparison(_ theirs: Position, _ ours: Position) -> String {
-        guard theirs != ours else { return say("why.sameEnd") }
+        guard theirs != ours else {
+            // After a compaction, no entry in the picture has these numbers.
+            return ours == .zero
+                ? say("why.sameEnd")
+                : say("why.sameEndAt", ["index": ours.index, "term": ours.term])
+        }
         let sign = theirs.isUpToDate(with: ours) ? ">" : "<"
         return theirs.term == ours.term
             ? say("why.lastIndices", ["theirs": theirs.index, "sign": sign, "ours": ours.index])
@@ -282,11 +287,15 @@ package struct DecisionExplainer: Localizing {
             return WhyStep(
                 say("why.snapshotIsPending"), say("why.refusalIsOldIgnored", ["peer": peer]))
         case .rejectionIgnored(let peer, let rejected, let match, let next, let state):
-            return WhyStep(
-                state == .replicate
-                    ? say("why.match3", ["rejected": rejected, "match": match])
-                    : say("why.noAnswerToProbe", ["rejected": rejected, "last": next - 1]),
-                say("why.refusalIsOldIgnored", ["peer": peer]))
+            let operands: String =
+                if state == .replicate, rejected <= match {
+                    say("why.match3", ["rejected": rejected, "match": match])
+                } else if rejected != next - 1 {
+                    say("why.noAnswerToProbe", ["rejected": rejected, "last": next - 1])
+                } else {
+                    say("why.nextIndexIsLowest")
+                }
+            return WhyStep(operands, say("why.refusalIsOldIgnored", ["peer": peer]))
         case .commitAdvanced(let from, let to, let term, let holders):
             return commitStep(from, to, term, holders)
         case .commitHeldBack(let position, let term, let holders):

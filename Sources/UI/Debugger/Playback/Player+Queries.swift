@@ -26,6 +26,12 @@ extension Player {
         return row(ofEventNumbered: main.event.number)
     }
 
+    /// The row that the headline is about, which History marks; nil if it is about no one row.
+    package var headlineRow: Int? {
+        guard case .event(let main) = playback.runningCommentary else { return subjectRow }
+        return main.isOneOfManyCommits(in: world) ? nil : toldRow
+    }
+
     private var subjectIndex: Int? {
         subject.flatMap { history.events.index(ofNumber: $0.event.number) }
     }

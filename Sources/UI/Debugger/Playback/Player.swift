@@ -123,7 +123,7 @@ package struct Player: Sendable {
     /// Starts a new stretch if the cursor is not where playback has left it, as after an action.
     package mutating func followCursor() {
         guard pacer?.isAtCursor(of: history) != true else { return }
-        pacer = Pacer(at: history)
+        pacer = Pacer(at: history, after: pacer)
         playback.commentary = pacer?.commentary
     }
 

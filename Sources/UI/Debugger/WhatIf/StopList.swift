@@ -78,9 +78,11 @@ struct StopList: Sendable {
     private mutating func add(
         _ stop: StepStop, after moves: ArraySlice<[Event]>, in world: Simulation
     ) {
-        let first: Int? = moves.lastIndex { $0.contains { $0.number == stop.event.number } }
+        let newest = moves.reversed().joined()
+        let event: Event = newest.first { $0.number == stop.newsNumber } ?? stop.event
+        let first: Int? = moves.lastIndex { $0.contains { $0.number == event.number } }
         guard let first, let time = moves.last?.last?.time else { return }
-        let start = Point(moves: stop.moves - (moves.endIndex - 1 - first), time: stop.event.time)
+        let start = Point(moves: stop.moves - (moves.endIndex - 1 - first), time: event.time)
         let end = Point(moves: stop.moves, time: time)
         guard !stop.isLastChange else {
             // Which change comes last is chance, so such a stop is known by the news before it.
@@ -88,11 +90,11 @@ struct StopList: Sendable {
             return stops.append(Stop(subject: news, otherNews: [], start: start, end: end))
         }
         let others: [Event] = moves[first...].joined().filter {
-            $0.number != stop.event.number && ($0.milestone != nil || $0.level == .story)
+            $0.number != event.number && ($0.milestone != nil || $0.level == .story)
         }
         stops.append(
             Stop(
-                subject: StopNews(stop.event, in: world),
+                subject: StopNews(event, in: world),
                 otherNews: others.map { StopNews($0, in: world) }, start: start, end: end))
     }
 }

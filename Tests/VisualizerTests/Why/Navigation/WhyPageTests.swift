@@ -1,5 +1,3 @@
-@testable import NodeTable
-@testable import SideViews
 import RaftSim
 import TerminalUI
 import TestSupport
@@ -7,6 +5,8 @@ import Testing
 
 @testable import Debugger
 @testable import Narrators
+@testable import NodeTable
+@testable import SideViews
 @testable import Visualizer
 
 @Suite("The pages of a chain of causes")
@@ -40,7 +40,7 @@ struct WhyPageTests {
         }
         let (old, new) = (Position(index: 9, term: 2), Position(index: 3, term: 3))
         #expect(vote(new, old).hasPrefix("last term 3 > 2: n1's log is more up-to-date"))
-        #expect(vote(new, new).hasPrefix("same last entry: n1's log is as up-to-date"))
+        #expect(vote(new, new).hasPrefix("same last index 3 and last term 3: n1's log is as"))
         #expect(vote(old, new).contains("but n2 votes for n1 anyway"))
         func learned(_ kind: MessageKind, to: LogIndex) -> String {
             DecisionExplainer(

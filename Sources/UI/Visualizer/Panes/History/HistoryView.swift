@@ -254,7 +254,7 @@ enum HistoryLine: Hashable {
     /// The lines that fit, ending with the newest, or scrolled back to start with the selection.
     static func shown(of model: Model, rows: VisibleRows, in height: Int) -> [HistoryLine] {
         guard height > 0 else { return [] }
-        let anchor: Int? = model.selectedRow ?? model.player.subjectRow
+        let anchor: Int? = model.selectedRow ?? model.player.headlineRow
         let end = min(rows.count, (anchor.flatMap(rows.offset) ?? rows.count) + height)
         // An audience sees the events. Actions and captions appear once a line is selected.
         let isWatched = model.lessonState.presentation != nil || model.preferences.isExport
@@ -270,7 +270,7 @@ enum HistoryLine: Hashable {
 
     /// The row that has the pointer while none is selected. Minor events may follow the subject.
     static func current(of model: Model, among rows: VisibleRows) -> Int? {
-        model.player.subjectRow.flatMap(rows.offset).map { rows[$0] } ?? rows.last
+        model.player.headlineRow.flatMap(rows.offset).map { rows[$0] } ?? rows.last
     }
 
     static func selected(in model: Model) -> HistoryLine? {
