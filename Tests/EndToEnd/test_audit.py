@@ -17,6 +17,8 @@ SOAK_SEEDS = range(1, 121)
 # About half of what the frames of CI's seeds have. A reader that skipped a part would find nothing
 # false in it.
 LEAST_JUDGED = {
+    # Playing headlines
+    "playing-leads": 1,
     # Cards
     "frame-role": 500,
     "frame-state": 500,

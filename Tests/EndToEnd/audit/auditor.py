@@ -16,14 +16,16 @@ from .report import Report, Statement
 from .scenes import play_scenes
 from .session import Session
 from .situations import SITUATIONS
+from .traffic import play_with_traffic
 from .transcript import ask
 from .truth import Truth
 from .walkthrough import walk_through
 
 # It shares no factor with the numbers of rule sets and settings, so that every pair of them meets.
 SEEDS_PER_CLOSEUP = 5
-# This one shares none with the number of rule sets.
+# These share none with the number of rule sets.
 SEEDS_PER_MANUAL_SESSION = 3
+SEEDS_PER_TRAFFIC_SESSION = 7
 
 
 def audit(executable: Path, seeds: Iterable[int]) -> Report:
@@ -50,11 +52,18 @@ def _sessions(program: Program, seed: int) -> Iterator[Session]:
         yield look_closely(program, seed)
     if seed % SEEDS_PER_MANUAL_SESSION == 0:
         yield play(program, seed, ManualPlayer)
+    if seed % SEEDS_PER_TRAFFIC_SESSION == 0:
+        yield play_with_traffic(program, seed)
 
 
 def audit_session(program: Program, catalog: Catalog, session: Session, report: Report) -> None:
     history = History(program, session)
     truths = [Truth(history, moment) for moment in session.moments]
+    if session.has_traffic:
+        for statement, verdict in commentary.judge(program, catalog, session, truths):
+            report.add(statement, verdict)
+        report.sessions += 1
+        return
     answers = list(ask(program, catalog, session))
     for answer in answers:
         for sentence in answer.sentences:

@@ -1,17 +1,21 @@
 """Judges the sentences of playback, as a cast of the session shows them.
 
-Each must report an event that has happened since the frame before it appeared.
+Each must report an event that has happened since the frame before it appeared, and `headlines`
+compares it with the cards for as long as it stays.
 """
 
 import json
 import re
 from collections.abc import Iterator
 from itertools import pairwise
+from typing import NamedTuple
 
 import pyte
 
+from . import headlines
 from .catalog import Catalog
 from .labels import pattern_of
+from .node_table.table import read_table
 from .predicates import playback
 from .predicates.narration import PATTERNS
 from .program import Program
@@ -22,8 +26,11 @@ from .truth import Truth
 
 COLUMNS, ROWS = 80, 24
 CLOCK = re.compile(r"(?:^| +)(?:paused )?(\d+\.\d+)s$")
-# The only second line while a cluster plays.
-OBSTACLE = re.compile(r"(only|too few|no voter) .*running.*|[^;]* cannot hear back from a majority")
+# The only second lines while a cluster plays: an obstacle, or the point of a heal.
+REMARK = re.compile(
+    r"(only|too few|no voter) .*running.*|[^;]* cannot hear back from a majority"
+    r"|n\d+ is the stale leader of term \d+|.* conflicting entries|.* in a higher term than .*"
+)
 # The templates of History's rows, and playback's own.
 FAMILIES = ("playback.", "event.", "fact.", "store.", "transfer.", "client.", "members.")
 FAMILIES += ("headline.grantsVote", "headline.news.")
@@ -36,6 +43,14 @@ VALUES = {
     "voters": r"n\d.*",
     "command": r"k\d+=\d+|the last of \d+ commands",
 }
+
+
+class Frame(NamedTuple):
+    time_ms: int
+    # Both lines are empty if the headline is that of a paused cluster.
+    headline: str
+    remark: str
+    screen: str
 
 
 def judge(
@@ -52,7 +67,10 @@ def judge(
     frames = list(_frames(program, session.script(truth.now)))
     if not frames:
         raise RuntimeError(f"seed {session.seed}: no frame of the cast shows the time")
-    for (since_ms, before), (until_ms, text) in pairwise(frames):
+    for frame in frames:
+        if frame.headline:
+            yield from _judge_by_cards(frame, session, truth)
+    for (since_ms, before, *_), (until_ms, text, *_) in pairwise(frames):
         if not text or text == before:
             continue
         plain = text[0].lower() + text[1:]
@@ -68,8 +86,16 @@ def judge(
             yield Statement(key, session, truth.now, f"play to {until_ms} ms", text), verdicts[key]
 
 
-def _frames(program: Program, script: str) -> Iterator[tuple[int, str]]:
-    """Each frame's clock in milliseconds, and its headline if that is playback's own."""
+def _judge_by_cards(
+    frame: Frame, session: Session, truth: Truth
+) -> Iterator[tuple[Statement, bool]]:
+    lines = [frame.headline, frame.remark]
+    question = f"play to {frame.time_ms} ms"
+    for key, verdict in headlines.judge(lines, read_table(frame.screen), session.has_traffic):
+        yield Statement(key, session, truth.now, question, " / ".join(lines)), verdict
+
+
+def _frames(program: Program, script: str) -> Iterator[Frame]:
     options = f"--cast - --size {COLUMNS}x{ROWS} --fps 1 --speed auto".split()
     _header, *records = program.output("export", "-", *options, input=script).splitlines()
     screen = pyte.Screen(COLUMNS, ROWS)
@@ -79,8 +105,9 @@ def _frames(program: Program, script: str) -> Iterator[tuple[int, str]]:
             continue
         stream.feed(output)
         rows = [screen.buffer[y] for y in range(ROWS)]
-        lines = ["".join(row[x].data for x in range(COLUMNS)).strip() for row in rows]
-        first, second = lines[:2]
-        is_paused = bool(second) and not OBSTACLE.fullmatch(second)
+        lines = ["".join(row[x].data for x in range(COLUMNS)) for row in rows]
+        first, second = lines[0].strip(), lines[1].strip()
+        is_paused = bool(second) and not REMARK.fullmatch(second)
         if clock := CLOCK.search(first):
-            yield round(float(clock[1]) * 1000), "" if is_paused else first[: clock.start()]
+            headline = ("", "") if is_paused else (first[: clock.start()], second)
+            yield Frame(round(float(clock[1]) * 1000), *headline, "\n".join(lines))

@@ -21,6 +21,8 @@ class Session:
     is_closeup: bool = False
     # Whether a closeup or a scene also has its playback judged, as other sessions do.
     is_played: bool = False
+    # Whether a workload runs. Only the playback of such a session is judged.
+    has_traffic: bool = False
     moments: list[Moment] = field(default_factory=list)
     # The moments that deserve every question, each with the node to ask about.
     highlights: dict[int, int] = field(default_factory=dict)

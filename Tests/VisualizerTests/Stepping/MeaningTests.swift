@@ -31,6 +31,35 @@ struct MeaningTests {
         #expect(seen.count > 3 && Set(seen.map(\.more)) == [Self.tooFew], "\(seen)")
     }
 
+    @Test(
+        "a heal says what the nodes have to settle, before who is behind",
+        arguments: [
+            ("isolate n1; propose n1 put x 1; campaign n2", "n1 is the stale leader of term 1"),
+            (
+                "isolate n1; propose n1 put x 1; run 5ms; crash n1; restart n1; campaign n2",
+                "n1 has conflicting entries"
+            ),
+            (
+                "isolate n3; propose n1 put x 1; campaign n3",
+                "n3 is in a higher term than leader n1"
+            ),
+            ("isolate n3; propose n1 put x 1", "n3 is still missing entries"),
+        ])
+    func heal(story: String, point: String) throws {
+        let script =
+            "cluster nodes=3 timeouts=manual; campaign n1; run 50ms; \(story); run 40ms; heal"
+        #expect(try Stepper(script.replacing("; ", with: "\n")).model.headline.more == point)
+    }
+
+    @Test("between stops, a later vote ends the headline about an earlier one")
+    func laterVote() throws {
+        var user = try Stepper("cluster nodes=5 seed=7 ordered=on")
+        while user.model.history.events.count(where: { $0.voteAnswer != nil }) < 4 {
+            user.model.perform("step 1 event")
+        }
+        #expect(user.headline == "n2 is a candidate in term 1")
+    }
+
     @Test("without an obstacle, it is blank")
     func blank() throws {
         let seen: [Headline] = try headlines(playing: "cluster nodes=3 seed=7", for: 20)

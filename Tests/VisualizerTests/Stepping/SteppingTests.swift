@@ -35,6 +35,25 @@ struct SteppingTests {
         }
     }
 
+    @Test("of several requests in flight, the picture marks the one that the headline tells")
+    func pipelinedProbes() throws {
+        var user = try Stepper("cluster nodes=3 seed=11 ordered=on\nrun 1s\nisolate n3")
+        press("PssHs", on: &user.model)
+        for headline in ["n2 asks n3: is your entry 2 from term 1?", "it has no entry 2"] {
+            #expect(user.headline.hasSuffix(headline))
+            #expect(user.model.world.consistencyCheck(of: NodeID(3))?.previous.index == 2)
+            while user.step(), !user.headline.contains("n3 rejects") {}
+        }
+    }
+
+    @Test("a rejection that is repeated isn't counted")
+    func repeatedRejection() throws {
+        var user = try Stepper(Self.conflict(stale: 1, newer: 2) + "\nset duplicate=100%")
+        let headlines = user.stops(reading: \.headline)
+        #expect(headlines.contains("n3 lowers n2's nextIndex to 2"), "\(headlines)")
+        #expect(!headlines.contains { $0.contains("rejections") }, "\(headlines)")
+    }
+
     @Test("a long repair takes as few steps as a short one", arguments: RuleSet.allCases)
     func longRepair(under rules: RuleSet) throws {
         var user = try Stepper(Self.conflict(stale: 50, newer: 50, rules: rules))

@@ -69,8 +69,13 @@ struct CheckAnswers: Sendable {
     private mutating func add(
         _ result: ConsistencyCheck.Result, about previous: Position, by follower: NodeID
     ) {
-        all.removeAll { $0.follower == follower }
         let check = ConsistencyCheck(previous: previous, result: result)
+        // Of several requests that fail together, the story tells the first.
+        let followsRejection: Bool = all.contains {
+            $0.follower == follower && $0.reply == nil && $0.check.isRejected
+        }
+        guard !followsRejection || !check.isRejected else { return }
+        all.removeAll { $0.follower == follower }
         all.append(Answer(follower: follower, check: check))
         unsent.insert(follower)
     }
@@ -89,7 +94,7 @@ extension Simulation {
     package func consistencyCheck(of follower: NodeID) -> ConsistencyCheck? {
         let answer = stages.repair.answers.all.first { $0.follower == follower && isUnderWay($0) }
         if answer?.check.isRejected == true, isReceivingSnapshot(follower) { return nil }
-        guard let asked = newestProbe(to: follower) else { return answer?.check }
+        guard let asked = shownProbe(to: follower) else { return answer?.check }
         // A heartbeat may repeat the question while its answer is in flight.
         if let answer, answer.check.previous.index <= asked.index { return answer.check }
         return ConsistencyCheck(previous: asked, result: .pending)
@@ -99,7 +104,11 @@ extension Simulation {
         answer.reply.map { network.flight($0) != nil } ?? true
     }
 
-    private func newestProbe(to follower: NodeID) -> Position? {
+    /// Of several requests in flight, the one that the story tells, or else the newest.
+    private func shownProbe(to follower: NodeID) -> Position? {
+        if let told = latestProbe, told.follower == follower, network.flight(told.message) != nil {
+            return told.previous
+        }
         let probes = network.flights.filter { $0.message.to == follower }.compactMap {
             probe($0.message, $0.fields, number: $0.number)
         }

@@ -59,10 +59,24 @@ def is_a_pre_candidate(s: Sentence, truth: Truth) -> bool:
     return node.role == "precandidate" and node.term + 1 == s["term"]
 
 
-@claim("headline.compete")
+@claim("headline.compete", "headline.competeInVain")
 def are_candidates(s: Sentence, truth: Truth) -> bool:
     nodes = [truth.nodes[id] for id in s.ids("nodes")]
     return all(node.role == "candidate" and node.term == s["term"] for node in nodes)
+
+
+@claim("headline.competeInVainMore")
+def no_other_node_has_voted_for_them(s: Sentence, truth: Truth) -> bool:
+    (contest,) = s.line.find("headline.competeInVain")
+    rivals = contest.ids("nodes")
+    votes = truth.past("voteGranted", term=contest["term"], preVote=False)
+    return not any(vote["candidate"] in rivals for vote in votes)
+
+
+@claim("headline.ownVotes")
+def some_own_vote_is_not_counted(s: Sentence, truth: Truth) -> bool:
+    candidates = [id for id, node in truth.nodes.items() if node.role == "candidate"]
+    return any(not truth.grants(truth.latest("roleChanged", node=id)) for id in candidates)
 
 
 @claim("headline.competeOpen")
@@ -243,6 +257,8 @@ def term_has_no_winner_yet(s: Sentence, truth: Truth) -> bool:
     "event.termLost",
     "event.termLostAlike",
     "headline.news.termLost",
+    "headline.competeInVain",
+    "playback.termLost",
     "why.afterLostTerm",
 )
 def term_has_no_winner(s: Sentence, truth: Truth) -> bool:

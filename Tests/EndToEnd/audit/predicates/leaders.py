@@ -138,8 +138,14 @@ def cannot_reach_a_majority(s: Sentence, truth: Truth) -> bool:
 @claim("obstacle.cutOff")
 def side_cannot_reach_a_majority(s: Sentence, truth: Truth) -> bool:
     ids = s.ids("nodes")
-    is_blocked = any(truth.nodes[id].role != "follower" for id in ids)
-    return is_blocked and not any(map(truth.reaches_quorum, ids))
+    all_ask = all(truth.nodes[id].role != "follower" for id in ids)
+    return all_ask and not any(map(truth.reaches_quorum, ids))
+
+
+@claim("headline.inHigherTerm")
+def are_in_a_higher_term(s: Sentence, truth: Truth) -> bool:
+    leader = truth.nodes[s["leader"]]
+    return leader.is_leader and all(truth.nodes[id].term > leader.term for id in s.ids("nodes"))
 
 
 @claim("obstacle.tooFewRunning", "obstacle.tooFewForBoth", "obstacle.noneRunning")

@@ -203,7 +203,22 @@ def members_have_the_same_log(s: Sentence, truth: Truth) -> bool:
 @claim("headline.lag.late")
 def are_missing_entries(s: Sentence, truth: Truth) -> bool:
     last = truth.leader.last if truth.leader else truth.last_committed
-    return not any(truth.has(id, last) for id in s.ids("nodes"))
+    ids = s.ids("nodes")
+    # A log that conflicts is not merely behind.
+    are_behind = not any(truth.is_conflicting(truth.nodes[id].last) for id in ids)
+    return are_behind and not any(truth.has(id, last) for id in ids)
+
+
+@claim("headline.lag.conflicting")
+def have_conflicting_entries(s: Sentence, truth: Truth) -> bool:
+    return all(truth.is_conflicting(truth.nodes[id].last) for id in s.ids("nodes"))
+
+
+@claim("headline.lostInConflict")
+def no_more_are_lost_than_deleted(s: Sentence, truth: Truth) -> bool:
+    (deletion,) = s.line.find("headline.news.deletes", "headline.caughtUp")
+    indexes = deletion.indexes("entries")
+    return "count" not in s or s["count"] <= indexes[-1] - indexes[0] + 1
 
 
 @claim("headline.lag.ahead")

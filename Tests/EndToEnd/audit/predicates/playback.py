@@ -15,14 +15,18 @@ narrates("playback.confirmsWrite", "answered", answer="result")
 narrates("playback.notLeader", "answered", answer="notLeader")
 narrates("playback.forwards", "proposalForwarded", "node leader=to")
 narrates("playback.splitVote", "termLost", "term")
-narrates("playback.termLost", "termLost", "term")
 narrates("playback.deletes", "conflictTruncated", "node index=through")
+narrates("playback.commits", "commitAdvanced", "node")
+narrates("playback.deletesSome", "conflictTruncated", "node")
+narrates("playback.accepts", "appendAccepted", "node leader")
+narrates("playback.holdsBack", "commitHeldBack", "node")
 
 # The paused headline has these too, and is judged by the state that it describes.
 reports("headline.news.campaigns", "roleChanged", "node term", to="candidate")
 reports("headline.news.asksFirst", "roleChanged", "node", to="precandidate")
 reports("headline.news.leads", "roleChanged", "node term", to="leader")
 reports("headline.news.commits", "commitAdvanced", "node")
+reports("playback.termLost", "termLost", "term")
 reports("headline.news.crashed", "crashed", "node")
 
 # The screen's clock has whole milliseconds.

@@ -25,6 +25,16 @@ struct WhyPageTests {
         #expect(!texts.contains("You did this."))
     }
 
+    @Test("a rejection is ignored for a reason that is true")
+    func ignoredRejection() {
+        let explainer = DecisionExplainer(
+            Localizer(), node: NodeID(1),
+            quorum: Quorum(of: Configuration(voters: NodeSet(first: 3))))
+        let fact = LeaderFact.rejectionIgnored(
+            peer: NodeID(2), rejected: 0, match: 0, next: 1, state: .probe)
+        #expect(explainer.step(.leader(fact)).operands == "nextIndex is 1 already")
+    }
+
     @Test("a comparison is reported with its actual result")
     func operands() {
         let l10n = Localizer()
