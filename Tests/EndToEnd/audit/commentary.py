@@ -29,7 +29,8 @@ CLOCK = re.compile(r"(?:^| +)(?:paused )?(\d+\.\d+)s$")
 # The only second lines while a cluster plays: an obstacle, or the point of a heal.
 REMARK = re.compile(
     r"(only|too few|no voter) .*running.*|[^;]* cannot hear back from a majority"
-    r"|n\d+ is the stale leader of term \d+|.* conflicting entries|.* in a higher term than .*"
+    r"|n\d+ is the stale leader of term \d+|.* are stale leaders"
+    r"|.* conflicting entries|.* in a higher term than .*"
 )
 # The templates of History's rows, and playback's own.
 FAMILIES = ("playback.", "event.", "fact.", "store.", "transfer.", "client.", "members.")

@@ -229,6 +229,7 @@ extension GroundTruth {
     private func confirms(_ disagreement: Disagreement) -> Bool {
         switch disagreement {
         case .staleLeader(let id, let term): leads(id, term) && isDeposed(id)
+        case .staleLeaders(let nodes): nodes.allSatisfy { leads($0) && isDeposed($0) }
         case .conflict(let nodes):
             currentLeader.map { leader in nodes.allSatisfy { conflicts($0, with: leader) } }
                 ?? false

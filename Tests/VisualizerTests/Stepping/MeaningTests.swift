@@ -51,6 +51,27 @@ struct MeaningTests {
         #expect(try Stepper(script.replacing("; ", with: "\n")).model.headline.more == point)
     }
 
+    @Test("a heal is about the node that it reconnects, and not about one that stays away")
+    func partialHeal() throws {
+        let script = """
+            cluster nodes=5 timeouts=manual; campaign n1; run 50ms; isolate n1; propose n1 put x 1
+            campaign n2; run 50ms; isolate n3; propose n2 put x 2; run 50ms; heal n2 n3
+            """
+        let headline: Headline = try Stepper(script.replacing("; ", with: "\n")).model.headline
+        #expect(headline.more == "n3 is still missing entries")
+    }
+
+    @Test(
+        "a campaign has one stop, whatever the user does before its requests leave",
+        arguments: ["crash n2", "isolate n3"])
+    func interruptedCampaign(action: String) throws {
+        var user = try Stepper(
+            "cluster nodes=3 seed=7\nrun until n2.term == 1\n\(action)\nrun 50ms")
+        user.model.update(.goStart)
+        let stops: [String] = user.stops(limit: 3, reading: \.headline)
+        #expect(stops.count { $0 == "n2 starts an election for term 1" } == 1, "\(stops)")
+    }
+
     @Test("between stops, a later vote ends the headline about an earlier one")
     func laterVote() throws {
         var user = try Stepper("cluster nodes=5 seed=7 ordered=on")

@@ -224,7 +224,8 @@ package struct FollowerLag: Sendable {
     package let nodes: NodeSet
     package let reachesMajority: Bool
 
-    init(behind leader: NodeID, in world: Simulation) {
+    /// - Parameter preferred: these members are named if any of them differs.
+    init(behind leader: NodeID, in world: Simulation, preferring preferred: NodeSet = []) {
         let statuses = world.states
         let standings = world.standings
         let own = statuses[leader.arrayIndex]
@@ -240,7 +241,8 @@ package struct FollowerLag: Sendable {
             (.down, others.filter { !$0.isUp }),
             (.ahead, others.filter { $0.last != own.last }),
         ]
-        let found = differences.first { !$0.1.isEmpty }
+        let narrowed = differences.map { ($0.0, $0.1.filter { preferred.contains($0.id) }) }
+        let found = (narrowed + differences).first { !$0.1.isEmpty }
         let same: Kind = others.count + 1 == statuses.count ? .equal : .membersEqual
         (self.leader, reachesMajority) = (leader, world.reachesMajority(leader))
         kind = others.isEmpty ? .alone : found?.0 ?? same

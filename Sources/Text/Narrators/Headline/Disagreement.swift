@@ -4,22 +4,25 @@ import RaftSim
 /// each matters more than a follower that is merely behind.
 package enum Disagreement: Equatable, Sendable {
     case staleLeader(NodeID, Term)
+    case staleLeaders(NodeSet)
     /// These nodes have entries that conflict with the current leader's.
     case conflict(NodeSet)
     case higherTerm(NodeSet, leader: NodeID)
 
-    /// - Returns: nil if there is none among the nodes that the current leader reaches.
+    /// - Returns: nil if there is none. Nodes that can't reach each other have nothing to settle.
     package init?(in world: Simulation) {
-        let leader: NodeID? = world.currentLeader
-        let reached: NodeSet = leader.map(world.reachable) ?? world.runningNodes
-        if let stale = world.leaders.first(where: { $0.isDeposed && reached.contains($0.id) }),
-            let term = stale.term
-        {
-            self = .staleLeader(stale.id, term)
+        let stale: [Leader] = world.leaders.filter {
+            let later: NodeSet = world.members(beyondTermOf: $0.id)
+            return $0.isDeposed && !later.intersection(world.reachable(from: $0.id)).isEmpty
+        }
+        if let first = stale.first, let term = first.term {
+            let nodes = NodeSet(stale.map { $0.id })
+            self = nodes.count == 1 ? .staleLeader(first.id, term) : .staleLeaders(nodes)
             return
         }
-        guard let leader else { return nil }
-        let members: NodeSet = reached.intersection(world.state(of: leader).configuration.members)
+        guard let leader = world.currentLeader else { return nil }
+        let members: NodeSet = world.reachable(from: leader)
+            .intersection(world.state(of: leader).configuration.members)
         let conflicting = NodeSet(members.filter { world.standing(of: $0)?.conflict != nil })
         let ahead: NodeSet = members.intersection(world.members(beyondTermOf: leader))
         guard !conflicting.isEmpty || !ahead.isEmpty else { return nil }
@@ -30,6 +33,8 @@ package enum Disagreement: Equatable, Sendable {
         switch self {
         case .staleLeader(let node, let term):
             l10n.say("headline.isStale", ["node": node, "term": term])
+        case .staleLeaders(let nodes):
+            l10n.say("headline.areStale", ["nodes": l10n.names(nodes, most: Deed.mostNames)])
         case .conflict(let nodes):
             l10n.say(
                 "headline.lag.conflicting", count: nodes.count,

@@ -203,8 +203,10 @@ package enum HeadlineClaim: Sendable {
         case .network where news.topic == .partitioned: return .partition(news, world.clusterQuorum)
         case .network where news.topic.isReconnection:
             if let found = Disagreement(in: world) { return .confrontation(news, found) }
-            return .reconnection(
-                news, world.currentLeader.map { FollowerLag(behind: $0, in: world) })
+            let lag: FollowerLag? = world.currentLeader.map {
+                FollowerLag(behind: $0, in: world, preferring: world.reachable(from: $0))
+            }
+            return .reconnection(news, lag)
         default:
             return world.node(news.subject).flatMap { claim(news, at: $0, world, access) }
                 ?? .event(news)

@@ -70,10 +70,7 @@ package struct StopFinder: Sendable {
     package mutating func read(_ events: [Event]) {
         moves += 1
         guard let trigger = events.first, !postponeOpenStop(to: events, trigger) else { return }
-        if let change = lastChange, trigger.news.isAction || trigger.time > change.event.time + lull
-        {
-            finish()
-        }
+        if let change = lastChange, isLast(change.event, before: trigger) { finish() }
         if let news = target.news(in: events) {
             openStop(for: news, in: events)
             if isObserved { finish() }
@@ -93,6 +90,14 @@ package struct StopFinder: Sendable {
     package mutating func finish() {
         closeOpenStop()
         if let change = lastChange.take() { stops.append(change) }
+    }
+
+    /// Whether a lull or an action follows a change. A campaign gets its stop at its requests, so
+    /// only the action that prevents those counts for it.
+    private func isLast(_ change: Event, before trigger: Event) -> Bool {
+        if trigger.time > change.time + lull { return true }
+        guard change.milestone == .campaignBegun else { return trigger.news.isAction }
+        return trigger.node == change.node && trigger.deed == .crash
     }
 
     /// - Returns: whether this move has become part of the open stop.

@@ -142,6 +142,11 @@ def side_cannot_reach_a_majority(s: Sentence, truth: Truth) -> bool:
     return all_ask and not any(map(truth.reaches_quorum, ids))
 
 
+@claim("headline.areStale")
+def are_deposed(s: Sentence, truth: Truth) -> bool:
+    return s.ids("nodes") <= truth.deposed
+
+
 @claim("headline.inHigherTerm")
 def are_in_a_higher_term(s: Sentence, truth: Truth) -> bool:
     leader = truth.nodes[s["leader"]]
