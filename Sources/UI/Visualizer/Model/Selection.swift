@@ -9,6 +9,8 @@ package struct Selection: Equatable, Sendable {
         didSet { if focus != .history { entry = nil } }
     }
     package internal(set) var isZoomed = false
+    /// The picture that is wanted. The rows take the ring's place wherever that can't be drawn.
+    package var picture = PictureKind.rows
     /// What the pane beside the nodes shows.
     package internal(set) var side = SideView.messages
     var node: NodeID? { didSet { isNodeLookedAt = false } }
