@@ -87,12 +87,13 @@ extension Simulation {
 }
 
 extension Campaign {
+    package var hasSentRequest: Bool { ballots.contains { !$0.messages.isEmpty } }
+
     /// The nodes that can no longer vote for a rival. A crash can undo a vote until a message has
     /// been sent on the strength of it.
     fileprivate var boundVoters: NodeSet {
         let bound = NodeSet(first: ballots.count).filter { voter in
-            voter == candidate
-                ? ballots.contains { !$0.messages.isEmpty } : self[voter].reply?.isGranted == true
+            voter == candidate ? hasSentRequest : self[voter].reply?.isGranted == true
         }
         return NodeSet(bound)
     }

@@ -11,13 +11,14 @@ extension Simulation {
         return latest.entries
     }
 
-    /// Reads the deleted entries from the node's disk, which has them until the next write.
+    /// Reads the deleted entries from what the node has written, which has them until its next
+    /// write.
     @inline(never)
     mutating func noteDeletion(
         from first: Position, through last: LogIndex, at node: NodeID, event: Int
     ) {
-        guard !isObserved, nodes[node.arrayIndex].peer.writes.isEmpty else { return }
-        let stored: EntryLog = nodes[node.arrayIndex].peer.disk.log
+        guard !isObserved else { return }
+        let stored: EntryLog = nodes[node.arrayIndex].peer.disk.raft.written.entries
         guard stored.lastIndex == last, first.index > stored.base.index, stored.matches(first)
         else { return }
         stages.deletions[node] = (event, (first.index...last).map { stored[$0].position })

@@ -11,9 +11,10 @@ package enum Disagreement: Equatable, Sendable {
 
     /// - Returns: nil if there is none. Nodes that can't reach each other have nothing to settle.
     package init?(in world: Simulation) {
-        let stale: [Leader] = world.leaders.filter {
-            let later: NodeSet = world.members(beyondTermOf: $0.id)
-            return $0.isDeposed && !later.intersection(world.reachable(from: $0.id)).isEmpty
+        // One direction of a link is enough for a leader to hear of a later term.
+        let stale: [Leader] = world.leaders.filter { leader in
+            let later = world.members(beyondTermOf: leader.id).intersection(world.runningNodes)
+            return leader.isDeposed && later.contains { !world.network[$0, leader.id].isCut }
         }
         if let first = stale.first, let term = first.term {
             let nodes = NodeSet(stale.map { $0.id })

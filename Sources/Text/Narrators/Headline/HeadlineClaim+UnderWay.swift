@@ -35,6 +35,18 @@ extension HeadlineClaim {
         return race(of: campaign, hasJustStarted ? .now : .earlier, in: world)
     }
 
+    /// A campaign whose requests have just left. Others may have begun while it wrote its vote.
+    static func start(of own: CampaignProgress, at begin: Event, in world: Simulation) -> Self {
+        let newer: [Campaign] = world.campaigns.all.filter { $0.id > begin.number }
+        // After a newer campaign's stop, this one's start is no longer news.
+        if newer.contains(where: { $0.hasSentRequest }) { return .campaign(own, .earlier) }
+        // A newer rival's stop is still to come, and names them all.
+        let hasNewerRival: Bool = newer.contains {
+            $0.outcome == .running && $0.term == own.term && $0.isPreVote == own.isPreVote
+        }
+        return hasNewerRival ? .campaign(own, .now) : race(of: own, .now, in: world)
+    }
+
     /// A campaign, together with its rivals if it has any.
     static func race(of campaign: CampaignProgress, _ start: Start, in world: Simulation) -> Self {
         let role: Role = campaign.isPreVote ? .preCandidate : .candidate
@@ -43,8 +55,12 @@ extension HeadlineClaim {
         guard !campaign.isPreVote, world.nobodyCanWin(campaign.term) else {
             return .contest(rivals)
         }
+        // Their votes for themselves are the reason only if those leave no majority.
+        let everyRival = NodeSet(rivals.map { $0.node })
         let areAlone: Bool = rivals.allSatisfy {
-            world.campaigns.latest(of: $0.node)?.supporters == [$0.node]
+            let left: NodeSet = $0.quorum.voters.subtracting(everyRival).union([$0.node])
+            return world.campaigns.latest(of: $0.node)?.supporters == [$0.node]
+                && !$0.quorum.isReached(by: left)
         }
         return .lostContest(rivals, areAlone: areAlone)
     }

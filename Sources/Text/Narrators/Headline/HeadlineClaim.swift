@@ -246,12 +246,7 @@ package enum HeadlineClaim: Sendable {
             // Another try leaves the list of pre-candidates as it was, so the node is named.
             let isRetry: Bool = change.from == .preCandidate && change.to == .preCandidate
             if isRetry { return .campaign(own, .again) }
-            // A rival may have begun while this node wrote its vote. Its stop names them all.
-            let hasNewerRival: Bool = world.campaigns.all.contains {
-                $0.id > news.event.number && $0.outcome == .running && $0.term == own.term
-                    && $0.isPreVote == own.isPreVote
-            }
-            return hasNewerRival ? .campaign(own, .now) : race(of: own, .now, in: world)
+            return start(of: own, at: news.event, in: world)
         case .pending: return .backlog(UncommittedEntries(of: raft, in: world))
         case .handsOver: return transfer(at: raft, in: world)
         case .readWaits: return waitingRead(at: raft)

@@ -201,7 +201,7 @@ extension HeadlineEvent {
 }
 
 extension Event {
-    /// Whether History shows this vote or commit below an earlier one, although it is no stop.
+    /// Whether this is a later vote or commit that History lists, but that `s` passes.
     fileprivate func outdates(_ earlier: Event) -> Bool {
         guard isMinor, level == .story else { return false }
         return voteAnswer != nil && earlier.voteAnswer != nil

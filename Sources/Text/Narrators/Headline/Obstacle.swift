@@ -3,7 +3,7 @@ import RaftSim
 /// What keeps the cluster, or a part of it, from electing a leader or committing an entry.
 package enum Obstacle: Equatable, Sendable {
     case tooFewRunning(NodeSet, Quorum)
-    /// These leaders and candidates can't reach a majority. A follower asks nobody.
+    /// These leaders and candidates can't reach a majority. Followers don't need one.
     case cutOff(NodeSet)
 
     /// - Returns: nil if there is none. A log doesn't tell which nodes and links work.
@@ -17,7 +17,7 @@ package enum Obstacle: Equatable, Sendable {
             return
         }
         let stuck: [NodeID] = running.filter { Self.isStuck($0, in: world) }
-        // One that a rival has outdated is about to be a follower.
+        // A node that can reach a rival in a later term is about to be a follower.
         let lasting: [NodeID] = stuck.filter { node in
             let later: NodeSet = world.members(beyondTermOf: node)
             return later.intersection(NodeSet(stuck)).intersection(world.reachable(from: node))

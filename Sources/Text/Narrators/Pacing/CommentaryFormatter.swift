@@ -52,7 +52,7 @@ package struct CommentaryFormatter: Localizing {
         return Deed.victory(term).sentence(by: [leader], l10n)
     }
 
-    /// Nil if the event's usual sentence names no index, or if no later one is about to pass that.
+    /// A sentence that stays true while the indexes grow; nil if the usual one does.
     private func sentenceWithoutIndex(_ main: MainEvent, in world: Simulation) -> String? {
         let event: Event = main.event
         if main.isOneOfManyCommits(in: world) {

@@ -31,12 +31,12 @@ package struct MainEvent: Sendable {
         event.rejectedAppend == nil ? event.news.sort : .stage(.rejectedAsMissing)
     }
 
-    /// Whether it stands for the commits that follow too, so that no one index is its subject.
+    /// Whether more commits are about to follow this one, so that its index would soon be old.
     package func isOneOfManyCommits(in world: Simulation) -> Bool {
         var index: LogIndex? = event.commitAdvance?.last.index
         if case .observed(.committed(let reported)) = event.kind { index = reported }
         guard let index else { return false }
-        return world.workload != nil || world.state(of: event.node).commit ?? 0 > index
+        return world.workload != nil || world.state(of: event.node).lastIndex ?? 0 > index
     }
 
     /// Takes in a later event, if a viewer sees the two as one.

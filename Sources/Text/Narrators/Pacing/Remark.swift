@@ -22,7 +22,7 @@ enum Remark: Equatable, Sendable {
         switch self {
         case .obstacle(.cutOff): 2_000_000
         case .obstacle(.tooFewRunning): 2_600_000
-        // The sentence above it needs only half of its time.
+        // It follows a heal, whose own sentence is short.
         case .disagreement: 1_200_000
         }
     }

@@ -157,11 +157,12 @@ def _bare_cell(band: Band, x: int, ruler: str) -> tuple[Cell, int] | None:
     if match is None or not match["label"]:
         return None
     start, end = match.span("label")
-    teeth = [each for each in re.finditer("▘+", band.base) if each.start() <= start < each.end()]
+    rows_of_teeth = re.finditer("▘+", band.base)
+    teeth = [each for each in rows_of_teeth if each.start() < end and start < each.end()]
     if teeth:
-        # The mark of nextIndex may cover the first tooth.
+        # The mark of nextIndex may cover the first teeth.
         is_covered = band.base.endswith("next", 0, teeth[0].start())
-        start, end = max(x, teeth[0].start() - is_covered), teeth[0].end()
+        start, end = max(x, min(start, teeth[0].start() - is_covered)), teeth[0].end()
     is_fold = bool(teeth or match["count"] or match["ellipsis"] or match["oldest"])
     is_adjacent = start - x <= (4 if is_fold else 3)
     has_edge = LOWER_EDGE.search(band.base[start:end]) or REPAIR_MARK.search(band.base)
