@@ -8,10 +8,24 @@ import TerminalUI
 /// copy. So the screen is cut into tiles, and each tile has a strip with one copy of each drawing
 /// that it ever shows. The strips slide behind a window of the screen's size.
 package struct AnimatedSVG {
+    /// In the order of drawing, so that backgrounds cover nothing else.
+    private enum Layer: CaseIterable {
+        case ground, dots, text
+
+        /// Narrow tiles repeat more often, but each needs an animation of its own.
+        var tileColumns: Int {
+            switch self {
+            case .ground: 20
+            case .dots: 10
+            case .text: 40
+            }
+        }
+    }
+
     private struct Tile {
+        let layer: Layer
         let row: Int
-        /// The columns whose text it has; nil for the row's backgrounds and lines.
-        let columns: Range<Int>?
+        let columns: Range<Int>
         var drawings: [String] = []
         var numbers: [DrawingKey: Int] = [:]
         /// How many elements each drawing has.
@@ -38,8 +52,6 @@ package struct AnimatedSVG {
         var isNeeded: Bool
     }
 
-    /// Narrow tiles repeat more often, but each needs an animation of its own.
-    private static let tileColumns = 40
     /// Chromium loads this many elements in about a second.
     package static let elementLimit = 8_000
     /// Beyond this, drawing fewer frames saves next to no time.
@@ -49,6 +61,7 @@ package struct AnimatedSVG {
     private let size: Size
     private var tiles: [Tile]
     private var frames: [Frame] = []
+    private var lastScreen: ScreenBuffer?
     private var length = 1
     /// How many frames between the pages were left out to keep the file light.
     package private(set) var droppedFrames = 0
@@ -59,31 +72,37 @@ package struct AnimatedSVG {
         _ script: ExportSource, span: ExportSource.Span, settings: ScreenAnimation.Settings,
         theme: Theme, title: String, elementLimit: Int = AnimatedSVG.elementLimit
     ) {
-        renderer = ScreenSVG(theme: theme, title: title)
-        size = settings.size
-        let bands: [Range<Int>?] = stride(from: 0, to: size.width, by: Self.tileColumns).map {
-            $0..<min($0 + Self.tileColumns, settings.size.width)
-        }
-        // The backgrounds come first, so that they cover no text.
-        tiles = ([nil] + bands).flatMap { band in
-            (0..<settings.size.height).map { Tile(row: $0, columns: band) }
-        }
-        var last: ScreenBuffer?
+        self.init(size: settings.size, theme: theme, title: title)
         var isNeeded = true
         let settings = ScreenAnimation.rehearsed(settings, for: script, span)
         var animation = ScreenAnimation(script, span: span, settings: settings)
         while let scene = animation.next() {
             length = max(length, scene.time)
             if case .caption = scene.change { isNeeded = true }
-            guard case .frame(let screen) = scene.change, screen != last else { continue }
-            let drawings: [Int] = draw(screen, after: last)
-            frames.append(Frame(time: scene.time, drawings: drawings, isNeeded: isNeeded))
-            (last, isNeeded) = (screen, false)
+            guard case .frame(let screen) = scene.change, screen != lastScreen else { continue }
+            add(screen, at: scene.time, isNeeded: isNeeded)
+            isNeeded = false
             animation.frameStride = strideWorthDrawing(within: elementLimit)
         }
-        if let last = frames.indices.last { frames[last].isNeeded = true }
         dropFrames(toKeep: elementLimit, interval: 1_000_000 / settings.framesPerSecond)
         droppedFrames += animation.skippedFrames
+    }
+
+    /// An animation without frames.
+    init(size: Size, theme: Theme, title: String) {
+        renderer = ScreenSVG(theme: theme, title: title)
+        self.size = size
+        tiles = Layer.allCases.flatMap { layer -> [Tile] in
+            stride(from: 0, to: size.width, by: layer.tileColumns).flatMap { left -> [Tile] in
+                let columns: Range<Int> = left..<min(left + layer.tileColumns, size.width)
+                return (0..<size.height).map { Tile(layer: layer, row: $0, columns: columns) }
+            }
+        }
+    }
+
+    mutating func add(_ screen: ScreenBuffer, at time: Int, isNeeded: Bool = false) {
+        frames.append(Frame(time: time, drawings: draw(screen), isNeeded: isNeeded))
+        (lastScreen, length) = (screen, max(length, time))
     }
 
     /// At twice the limit, every second frame is going to be dropped, so it need not be drawn.
@@ -93,22 +112,31 @@ package struct AnimatedSVG {
         return 1 << min(max(0, weight / limit - 1), Self.mostHalvings)
     }
 
-    private mutating func draw(_ screen: ScreenBuffer, after last: ScreenBuffer?) -> [Int] {
-        tiles.indices.map { index in
-            let row: Int = tiles[index].row
-            if let previous = frames.last, screen.columnsChanged(since: last, inRow: row) == nil {
-                return previous.drawings[index]
-            }
-            let text: String? = tiles[index].columns.map {
-                renderer.text(of: row, columns: $0, screen)
-            }
-            return tiles[index].number(of: text ?? renderer.ground(of: row, screen))
+    private mutating func draw(_ screen: ScreenBuffer) -> [Int] {
+        let changes: [Range<Int>?] = (0..<size.height).map {
+            screen.columnsChanged(since: lastScreen, inRow: $0)
+        }
+        return tiles.indices.map { index in
+            let (row, columns): (Int, Range<Int>) = (tiles[index].row, tiles[index].columns)
+            // A run that begins in a tile can end anywhere to its right.
+            let isChanged: Bool =
+                tiles[index].layer == .dots
+                ? changes[row]?.overlaps(columns) == true : changes[row] != nil
+            if let previous = frames.last, !isChanged { return previous.drawings[index] }
+            let drawing: String =
+                switch tiles[index].layer {
+                case .ground: renderer.ground(of: row, columns: columns, screen)
+                case .dots: renderer.dots(of: row..<row + 1, columns: columns, screen)
+                case .text: renderer.text(of: row, columns: columns, screen)
+                }
+            return tiles[index].number(of: drawing)
         }
     }
 
     /// Lowers the frame rate until the drawings have at most `limit` elements.
     /// - Parameter interval: the microseconds between two frames at the full rate.
-    private mutating func dropFrames(toKeep limit: Int, interval: Int) {
+    mutating func dropFrames(toKeep limit: Int, interval: Int) {
+        if let last = frames.indices.last { frames[last].isNeeded = true }
         func weight(_ frames: [Frame]) -> Int {
             tiles.indices.reduce(0) { sum, tile in
                 Set(frames.map { $0.drawings[tile] }).reduce(sum) { $0 + tiles[tile].weights[$1] }
@@ -138,8 +166,12 @@ package struct AnimatedSVG {
             let used: [Int] = frames.reversed().map { $0.drawings[index] }.uniqued()
             guard used.contains(where: { !tile.drawings[$0].isEmpty }) else { continue }
             if used.count > 1 { style += keyframes(of: index, used, height: height) }
-            strips.element("g", ["style": used.count > 1 ? "animation-name:t\(index)" : nil]) {
-                svg in
+            let attributes: SVGWriter.Attributes = [
+                "style": used.count > 1 ? "animation-name:t\(index)" : nil,
+                "stroke-width": tile.layer == .dots ? DotPath.strokeWidth : nil,
+                "stroke-linecap": tile.layer == .dots ? "round" : nil,
+            ]
+            strips.element("g", attributes) { svg in
                 for (slot, number) in used.enumerated() where !tile.drawings[number].isEmpty {
                     let top: Int = slot * height + tile.row * ScreenSVG.cell.height
                     svg.element("g", ["transform": "translate(0 \(top))"]) {

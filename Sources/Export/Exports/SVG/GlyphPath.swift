@@ -1,31 +1,45 @@
-/// A line, bar or arrowhead character drawn as a path, so that it fills its cell in any font.
+/// A line, block or symbol drawn as a path, so that it fills its cell in any font.
 struct GlyphPath {
     enum Kind: Equatable {
         case line(width: Int)
         /// A filled area, with its opacity in percent.
         case area(percent: Int)
-        case arrowhead
+        /// A filled figure with smooth edges.
+        case solid
     }
 
     let kind: Kind
     /// The points of each stroke, relative to the cell.
     private let strokes: [[(x: Int, y: Int)]]
+    /// Path commands that follow the last point.
+    private var curves = ""
+    /// Whether it stands among letters, and is dimmed like them.
+    private(set) var isSymbol = false
 
     /// Unicode's lines, blocks and geometric shapes.
     private static let range: Range<UInt32> = 0x2500..<0x2600
+    private static let arrowRange: Range<UInt32> = 0x2190..<0x219A
+    /// A font draws the two-headed arrows.
+    private static let arrows: [GlyphPath?] = [
+        GlyphPath(arrow: -1, 0), GlyphPath(arrow: 0, -1), GlyphPath(arrow: 1, 0),
+        GlyphPath(arrow: 0, 1), nil, nil, GlyphPath(arrow: -1, -1), GlyphPath(arrow: 1, -1),
+        GlyphPath(arrow: 1, 1), GlyphPath(arrow: -1, 1),
+    ]
     private static let all: [GlyphPath?] = range.map { value in
         Unicode.Scalar(value).flatMap { GlyphPath($0, ScreenSVG.cell) }
     }
 
     /// The path of a character; nil if a font draws it better.
     static func of(_ scalar: Unicode.Scalar) -> GlyphPath? {
-        range.contains(scalar.value) ? all[Int(scalar.value - range.lowerBound)] : nil
+        if range.contains(scalar.value) { return all[Int(scalar.value - range.lowerBound)] }
+        guard arrowRange.contains(scalar.value) else { return nil }
+        return arrows[Int(scalar.value - arrowRange.lowerBound)]
     }
 
     /// Whether a row of this character looks like one that is stretched.
     static func stretches(_ scalar: Unicode.Scalar) -> Bool {
         switch scalar {
-        case "─", "━", "█", "▓", "▒", "░", "▀", "▄": true
+        case "─", "━", "█", "▓", "▒", "░", "▀", "▔", "▁"..."▇": true
         default: false
         }
     }
@@ -38,9 +52,41 @@ struct GlyphPath {
             (kind, strokes) = (.line(width: isHeavy ? 4 : 2), lines)
             return
         }
+        if scalar == "●" || scalar == "○" {
+            // Half of an outline's width is outside its radius.
+            let radius: Int = scalar == "●" ? 5 : 4
+            kind = scalar == "●" ? .solid : .line(width: 2)
+            strokes = [[(center.x - radius, center.y)]]
+            curves = [2, -2].map { "a\(radius) \(radius) 0 0 0 \($0 * radius) 0" }.joined()
+            isSymbol = true
+            return
+        }
+        if let boxes = GlyphPath.blocks(scalar, right, bottom) {
+            (kind, strokes) = (.area(percent: 100), boxes)
+            return
+        }
         guard let area = GlyphPath.area(scalar, right, bottom, center) else { return nil }
-        kind = area.corners.count == 3 ? .arrowhead : .area(percent: area.percent)
+        kind = area.corners.count == 3 ? .solid : .area(percent: area.percent)
         strokes = [area.corners]
+    }
+
+    /// An arrow that points by these signs along the two axes.
+    private init(arrow across: Int, _ down: Int) {
+        func point(_ x: Int, _ y: Int) -> (x: Int, y: Int) {
+            (ScreenSVG.cell.width / 2 + x, ScreenSVG.cell.height / 2 + y)
+        }
+        let isDiagonal: Bool = across != 0 && down != 0
+        let reach: Int = across == 0 ? 6 : 4
+        let (x, y): (Int, Int) = (across * reach, down * reach)
+        let barbs: [(x: Int, y: Int)] =
+            isDiagonal
+            ? [point(x - 6 * across, y), point(x, y - 6 * down)]
+            : [4, -4].map { point(x - 4 * across + $0 * down, y - 4 * down + $0 * across) }
+        kind = .line(width: 2)
+        strokes = [
+            [point(-x - across, -y - down), point(x, y)], [barbs[0], point(x, y), barbs[1]],
+        ]
+        isSymbol = true
     }
 
     /// - Parameter columns: how many cells to stretch it across.
@@ -48,8 +94,15 @@ struct GlyphPath {
         for corners in strokes {
             for (number, corner) in corners.enumerated() {
                 let (x, y) = (origin.x + corner.x * columns, origin.y + corner.y)
-                path += "\(number == 0 ? "M" : "L")\(x) \(y)"
+                if number == 0 {
+                    path += "M\(x) \(y)"
+                } else if corner.y == corners[number - 1].y {
+                    path += "H\(x)"
+                } else {
+                    path += corner.x == corners[number - 1].x ? "V\(y)" : "L\(x) \(y)"
+                }
             }
+            path += curves
             if case .line = kind { continue }
             path += "Z"
         }
@@ -96,6 +149,38 @@ struct GlyphPath {
         (0..<count).map { $0 * length / count }.map { [$0, $0 + length / (2 * count)] }
     }
 
+    /// The boxes of a solid block character.
+    private static func blocks(_ scalar: Unicode.Scalar, _ width: Int, _ height: Int)
+        -> [[(x: Int, y: Int)]]?
+    {
+        // Rounding from the nearer edge keeps a disc symmetric.
+        func place(_ eighths: Int, along length: Int) -> Int {
+            eighths > 4 ? length - place(8 - eighths, along: length) : (eighths * length + 4) / 8
+        }
+        func box(_ columns: ClosedRange<Int>, _ rows: ClosedRange<Int>) -> [(x: Int, y: Int)] {
+            let left: Int = place(columns.lowerBound, along: width)
+            let right: Int = place(columns.upperBound, along: width)
+            let top: Int = place(rows.lowerBound, along: height)
+            let bottom: Int = place(rows.upperBound, along: height)
+            return [(left, top), (right, top), (right, bottom), (left, bottom)]
+        }
+        switch scalar {
+        case "▁"..."█": return [box(0...8, (0x2588 - Int(scalar.value))...8)]
+        case "▉"..."▏": return [box(0...(0x2590 - Int(scalar.value)), 0...8)]
+        case "▀": return [box(0...8, 0...4)]
+        case "▐": return [box(4...8, 0...8)]
+        case "▔": return [box(0...8, 0...1)]
+        case "▕": return [box(7...8, 0...8)]
+        case "▖"..."▟":
+            let quadrants: [(symbols: String, box: [(x: Int, y: Int)])] = [
+                ("▘▙▚▛▜", box(0...4, 0...4)), ("▝▛▜▞▟", box(4...8, 0...4)),
+                ("▖▙▛▞▟", box(0...4, 4...8)), ("▗▙▚▜▟", box(4...8, 4...8)),
+            ]
+            return quadrants.filter { $0.symbols.unicodeScalars.contains(scalar) }.map(\.box)
+        default: return nil
+        }
+    }
+
     private static func area(
         _ scalar: Unicode.Scalar, _ right: Int, _ bottom: Int, _ center: (x: Int, y: Int)
     ) -> (percent: Int, corners: [(x: Int, y: Int)])? {
@@ -106,22 +191,12 @@ struct GlyphPath {
             let (top, bottom) = (rows.lowerBound, rows.upperBound)
             return (percent, [(left, top), (right, top), (right, bottom), (left, bottom)])
         }
-        let (wide, leftHalf, rightHalf) = (0...right, 0...center.x, center.x...right)
-        let (tall, upperHalf, lowerHalf) = (0...bottom, 0...center.y, center.y...bottom)
+        let (wide, tall) = (0...right, 0...bottom)
         let (above, below) = (center.y - 6, center.y + 6)
         switch scalar {
-        case "█": return box(wide, tall)
         case "▓": return box(wide, tall, percent: 75)
         case "▒": return box(wide, tall, percent: 50)
         case "░": return box(wide, tall, percent: 25)
-        case "▀": return box(wide, upperHalf)
-        case "▄": return box(wide, lowerHalf)
-        case "▌": return box(leftHalf, tall)
-        case "▐": return box(rightHalf, tall)
-        case "▘": return box(leftHalf, upperHalf)
-        case "▝": return box(rightHalf, upperHalf)
-        case "▖": return box(leftHalf, lowerHalf)
-        case "▗": return box(rightHalf, lowerHalf)
         case "■": return box(1...right - 1, above + 1...below - 1)
         case "►": return (100, [(0, above), (right, center.y), (0, below)])
         case "◄": return (100, [(right, above), (0, center.y), (right, below)])

@@ -15,6 +15,7 @@ package struct ScreenSVG {
     private static let squareBaseline = 21
     private static let baseline = 19
     private static let margin = 24
+    private static let dimOpacity = "0.7"
 
     static let fontFamily =
         "ui-monospace, 'DejaVu Sans Mono', 'SF Mono', Menlo, Consolas, 'Liberation Mono', monospace"
@@ -27,19 +28,46 @@ package struct ScreenSVG {
     package func svg(_ buffer: ScreenBuffer) -> String {
         document(buffer.size) { svg in
             let rows = 0..<buffer.size.height
-            for y in rows { drawBackgrounds(of: y, buffer, at: y, in: &svg) }
-            drawShapes(rows, buffer, in: &svg)
-            for y in rows {
-                drawText(of: y, buffer, at: y, columns: 0..<buffer.size.width, in: &svg)
+            let columns: Range<Int> = 0..<buffer.size.width
+            for y in rows { drawBackgrounds(of: y, buffer, at: y, columns: columns, in: &svg) }
+            drawShapes(rows, buffer, columns: columns, in: &svg)
+            let dots: String = dots(of: rows, columns: columns, buffer)
+            if !dots.isEmpty {
+                svg.element("g", ["stroke-width": DotPath.strokeWidth, "stroke-linecap": "round"]) {
+                    $0.add(drawn: dots)
+                }
             }
+            for y in rows { drawText(of: y, buffer, at: y, columns: columns, in: &svg) }
         }
     }
 
-    /// The backgrounds and lines of a row, drawn as if it were the first.
-    func ground(of y: Int, _ buffer: ScreenBuffer) -> String {
+    /// The backgrounds and lines that begin in some columns of a row, drawn as if it were the first.
+    func ground(of y: Int, columns: Range<Int>, _ buffer: ScreenBuffer) -> String {
         var svg = SVGWriter()
-        drawBackgrounds(of: y, buffer, at: 0, in: &svg)
-        drawShapes(y..<y + 1, buffer, in: &svg)
+        drawBackgrounds(of: y, buffer, at: 0, columns: columns, in: &svg)
+        drawShapes(y..<y + 1, buffer, columns: columns, in: &svg)
+        return svg.text
+    }
+
+    /// The braille dots in some rows, drawn as if those were the first, with a path for each color.
+    func dots(of rows: Range<Int>, columns: Range<Int>, _ buffer: ScreenBuffer) -> String {
+        var paths: [(paint: String, isDim: Bool, path: DotPath)] = []
+        for y in rows {
+            for x in columns {
+                guard let dots = DotPath.dots(of: buffer[x, y].scalar), dots != 0 else { continue }
+                let style: Style = style(of: buffer[x, y])
+                let (paint, isDim): (String, Bool) = (paint(style), style.modifiers.contains(.dim))
+                let index: Int? = paths.firstIndex { $0.paint == paint && $0.isDim == isDim }
+                if index == nil { paths.append((paint, isDim, DotPath())) }
+                paths[index ?? paths.count - 1].path.add(
+                    dots, at: (x * Self.cell.width, (y - rows.lowerBound) * Self.cell.height))
+            }
+        }
+        var svg = SVGWriter()
+        for (paint, isDim, path) in paths {
+            svg.element(
+                "path", ["d": path.data, "stroke": paint, "opacity": isDim ? Self.dimOpacity : nil])
+        }
         return svg.text
     }
 
@@ -98,10 +126,12 @@ package struct ScreenSVG {
 
     /// Draws one rectangle for each run of cells in a row that share a background color.
     private func drawBackgrounds(
-        of y: Int, _ buffer: ScreenBuffer, at line: Int, in svg: inout SVGWriter
+        of y: Int, _ buffer: ScreenBuffer, at line: Int, columns: Range<Int>,
+        in svg: inout SVGWriter
     ) {
-        var x = 0
-        while x < buffer.size.width {
+        // A run that reaches into the columns is found from the cell before them, and skipped.
+        var x: Int = max(0, columns.lowerBound - 1)
+        while x < columns.upperBound {
             let background = background(of: buffer[x, y])
             let start = x
             repeat {
@@ -109,7 +139,7 @@ package struct ScreenSVG {
             } while x < buffer.size.width
                 && (buffer[x, y].hasStyle(of: buffer[x - 1, y])
                     || self.background(of: buffer[x, y]) == background)
-            guard let fill = background?.hex else { continue }
+            guard columns.contains(start), let fill = background?.hex else { continue }
             svg.element(
                 "rect",
                 [
@@ -125,11 +155,13 @@ package struct ScreenSVG {
     // MARK: Shapes
 
     /// One path for each color and stroke, in the order in which they appear.
-    private func drawShapes(_ rows: Range<Int>, _ buffer: ScreenBuffer, in svg: inout SVGWriter) {
-        var paths: [(paint: String, kind: GlyphPath.Kind, data: String)] = []
+    private func drawShapes(
+        _ rows: Range<Int>, _ buffer: ScreenBuffer, columns: Range<Int>, in svg: inout SVGWriter
+    ) {
+        var paths: [(paint: String, kind: GlyphPath.Kind, isDim: Bool, data: String)] = []
         for y in rows {
-            var end = 0
-            while end < buffer.size.width {
+            var end: Int = max(0, columns.lowerBound - 1)
+            while end < columns.upperBound {
                 let (x, cell) = (end, buffer[end, y])
                 end += 1
                 guard let shape = GlyphPath.of(cell.scalar) else { continue }
@@ -138,19 +170,28 @@ package struct ScreenSVG {
                 {
                     end += 1
                 }
-                let paint = paint(style(of: cell))
+                guard columns.contains(x) else { continue }
+                let style: Style = style(of: cell)
+                let paint: String = paint(style)
+                let isDim: Bool = shape.isSymbol && style.modifiers.contains(.dim)
                 let origin = (x * Self.cell.width, (y - rows.lowerBound) * Self.cell.height)
-                let index = paths.firstIndex { $0.paint == paint && $0.kind == shape.kind }
-                if index == nil { paths.append((paint, shape.kind, "")) }
+                let index = paths.firstIndex {
+                    $0.paint == paint && $0.kind == shape.kind && $0.isDim == isDim
+                }
+                if index == nil { paths.append((paint, shape.kind, isDim, "")) }
                 shape.write(at: origin, columns: end - x, to: &paths[index ?? paths.count - 1].data)
             }
         }
-        for (paint, kind, data) in paths {
+        for (paint, kind, isDim, data) in paths {
+            let dimming: String? = isDim ? Self.dimOpacity : nil
             switch kind {
             case .line(let width):
                 svg.element(
                     "path",
-                    ["d": data, "fill": "none", "stroke": paint, "stroke-width": "\(width)"])
+                    [
+                        "d": data, "fill": "none", "stroke": paint, "stroke-width": "\(width)",
+                        "opacity": dimming,
+                    ])
             case .area(let percent):
                 let opacity = percent == 100 ? nil : "0.\(percent)"
                 // A half block continues a background, and must meet it without a seam.
@@ -160,7 +201,7 @@ package struct ScreenSVG {
                         "d": data, "fill": paint, "fill-opacity": opacity,
                         "shape-rendering": "crispEdges",
                     ])
-            case .arrowhead: svg.element("path", ["d": data, "fill": paint])
+            case .solid: svg.element("path", ["d": data, "fill": paint, "opacity": dimming])
             }
         }
     }
@@ -198,7 +239,7 @@ package struct ScreenSVG {
                     "font-weight": style.modifiers.contains(.bold) ? "bold" : nil,
                     "font-style": style.modifiers.contains(.italic) ? "italic" : nil,
                     "text-decoration": style.modifiers.contains(.underlined) ? "underline" : nil,
-                    "opacity": style.modifiers.contains(.dim) ? "0.7" : nil,
+                    "opacity": style.modifiers.contains(.dim) ? Self.dimOpacity : nil,
                 ])
         }
     }
@@ -222,7 +263,8 @@ package struct ScreenSVG {
 extension Cell {
     /// Whether it is drawn as text: neither blank nor a shape nor half of a wide character.
     fileprivate var isLetter: Bool {
-        width > 0 && GlyphPath.of(scalar) == nil && (scalar != " " || firstMark != "\0")
+        width > 0 && GlyphPath.of(scalar) == nil && DotPath.dots(of: scalar) == nil
+            && (scalar != " " || firstMark != "\0")
     }
 
     /// Whether it is square, like a Chinese character, and would look wrong if it were stretched.
