@@ -25,6 +25,18 @@ def test_resume_returns_to_the_page_after_the_window_was_closed(
         assert pane.screen().splitlines()[:3] == headline
 
 
+def test_resume_keeps_the_picture(program: Program, folder: Path) -> None:
+    with Pane(120, 36, folder) as pane:
+        pane.run(quoted(program, "an-election", "--picture", "ring", "--from", "5"))
+        pane.until(r"\b5( of |/)\d+")
+        wait_for(lambda: list(folder.rglob("bookmark.json")), "the page was not saved")
+    with Pane(120, 36, folder) as pane:
+        pane.run(quoted(program, "resume"))
+        pane.until("resumed the lesson")
+        pane.press("q")
+        pane.until("an-election --from 5 --picture ring")
+
+
 def test_resume_names_the_way_to_the_users_own_session(program: Program, folder: Path) -> None:
     program.output("--linear", input=":crash n2\n", XDG_STATE_HOME=folder)
     with Pane(100, 30, folder) as pane:

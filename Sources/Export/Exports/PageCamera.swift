@@ -9,28 +9,38 @@ struct PageCamera {
     private var isOnPage = false
     /// The view that the last page shares with the next.
     private var sharedView: ShownView?
+    /// Whether the captions want the ring on the way to the next page.
+    private var leadsToRing: Bool
+    private let fixedPicture: PictureKind?
 
     /// The model to draw. Between two pages with the same view, that view stays.
     var picture: Model {
         var picture: Model = model
         if !isOnPage { picture.show(sharedView) }
+        if !isOnPage, leadsToRing { picture.show(picture: .ring) }
+        if let fixedPicture { picture.show(picture: fixedPicture) }
         return picture
     }
 
     /// Starts with the `look` lines that are still in effect when a span begins.
     init(_ script: ExportSource, _ span: ExportSource.Span, settings: ScreenAnimation.Settings) {
         pages = script.pages
+        leadsToRing = pages.leadsToRing(at: 0)
+        fixedPicture = settings.picture
         var history: History = script.history
         history.go(to: ExactPlace(span.start, later: span.later))
         model = Model(
             showing: SessionRunner(history: history), size: settings.size, glyphs: settings.glyphs)
         model.setCatalog(script.catalog)
         model.preferences.hasTints = settings.hasTints
+        if script.hasEventCaptions || pages.allSatisfy(\.captions.isEmpty) {
+            model.preferPicture(option: nil, setting: settings.uncaptionedPicture)
+        }
         for leg in script.legs[..<span.firstLeg] {
             if let item = leg.item { note(item) }
             // Only a focus leaves something behind: what its nodes looked like.
             if let page = leg.page { if page.focus == nil { isOnPage = true } else { show(page) } }
-            if let page = leg.page { sharedView = viewSharedWithNext(page) }
+            if let page = leg.page { lookAhead(from: page) }
         }
         leavePage()
     }
@@ -48,15 +58,21 @@ struct PageCamera {
         go(to: page.moment)
         model.highlightChanges()
         model.enter(page)
+        if page.captions.isEmpty, leadsToRing { model.show(picture: .ring) }
         if !page.captions.isEmpty {
             model.lessonState.exportedPage = leadsToQuestion(page) ? .question : .caption
         }
         isOnPage = true
-        sharedView = viewSharedWithNext(page)
+        lookAhead(from: page)
     }
 
-    private func viewSharedWithNext(_ page: ScriptPage) -> ShownView? {
-        let index: Int = pages.partitioningIndex { $0.items.lowerBound > page.items.lowerBound }
+    private mutating func lookAhead(from page: ScriptPage) {
+        let next: Int = pages.partitioningIndex { $0.items.lowerBound > page.items.lowerBound }
+        sharedView = view(of: page, sharedWith: next)
+        leadsToRing = pages.leadsToRing(at: next)
+    }
+
+    private func view(of page: ScriptPage, sharedWith index: Int) -> ShownView? {
         guard index < pages.count, var view = page.view ?? page.focus?.view,
             let next = pages[index].view ?? pages[index].focus?.view, next.pane == view.pane
         else { return nil }
@@ -65,6 +81,7 @@ struct PageCamera {
         if countsEvents || view.number != next.number { view.number = nil }
         if view.inspected != next.inspected { view.inspected = nil }
         view.causeCount = 0
+        view.picture = next.picture
         return view
     }
 

@@ -85,6 +85,9 @@ struct ExportCommand: ParsableCommand, ValidatedCommand {
 
     private var screenSize: TerminalUI.Size { size ?? ScreenAnimation.Settings().size }
 
+    @Option(help: .say("cli.export.picture"))
+    var picture: PictureKind?
+
     @Option(help: .say("cli.export.theme"), completion: ArgumentCompletions.themes)
     var theme: String?
 
@@ -373,6 +376,14 @@ struct ExportCommand: ParsableCommand, ValidatedCommand {
         return entry.theme
     }
 
+    /// An export needs no other setting, so it reports no problems with the configuration.
+    private var configuredPicture: PictureKind? {
+        let file: URL = ConfigFolder().file
+        return TextEncoding.settings(in: file).flatMap {
+            Config.read($0, file: file.path).0.picture
+        }
+    }
+
     private func colorDepth(of kind: Kind) -> ColorDepth {
         kind == .cast ? ColorDepth(name: color) ?? .trueColor : .trueColor
     }
@@ -390,6 +401,8 @@ struct ExportCommand: ParsableCommand, ValidatedCommand {
         settings.speed = speed
         settings.hasCaptions = captions
         settings.hasTints = kind != .frame && theme.hasTints(at: colorDepth(of: kind))
+        settings.picture = picture
+        settings.uncaptionedPicture = configuredPicture ?? .rows
         return settings
     }
 

@@ -51,6 +51,7 @@ struct InfoCommand: ParsableCommand {
             (say("cli.info.frames"), because(rate, plan.framesPerSecond.reason)),
             (say("cli.info.mouse"), yesOrNo(plan.usesMouse)),
             (say("cli.info.layout"), because(plan.layout.value.rawValue, plan.layout.reason)),
+            (say("cli.info.picture"), because(plan.picture.value.rawValue, plan.picture.reason)),
         ]
     }
 

@@ -27,7 +27,9 @@ struct ResumeCommand: ParsableCommand {
             var lesson = try? WatchCommand.parse(page.arguments)
         else { return try resumeRecording(file, in: folder) }
         let wasInHall: Bool = lesson.appearance.hall
+        let picture: PictureKind? = appearance.picture ?? lesson.appearance.picture
         lesson.appearance = appearance
+        lesson.appearance.picture = picture
         if wasInHall, appearance.layout == nil { lesson.appearance.hall = true }
         try lesson.run(
             resumingWith: say(

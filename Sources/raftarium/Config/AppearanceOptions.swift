@@ -28,6 +28,9 @@ struct AppearanceOptions: ParsableArguments, ValidatedCommand {
     @Flag(help: .say("cli.look.hall"))
     var hall = false
 
+    @Option(help: .say("cli.look.picture"))
+    var picture: PictureKind?
+
     @OptionGroup var linear: LinearOptions
 
     @OptionGroup var language: LanguageOptions
@@ -146,3 +149,4 @@ extension String {
 }
 
 extension Arrangement: ExpressibleByArgument {}
+extension PictureKind: ExpressibleByArgument {}

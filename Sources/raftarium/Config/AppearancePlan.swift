@@ -1,4 +1,5 @@
 import Platform
+import RaftSim
 import TerminalUI
 import Visualizer
 
@@ -105,6 +106,12 @@ struct AppearancePlan {
         return .init(.rows, say("cli.why.usual"))
     }
 
+    var picture: AppearanceDecision<PictureKind> {
+        if let picture = flags.picture { return .init(picture, "--picture") }
+        if let picture = config.picture { return .configured(picture) }
+        return .init(.rows, say("cli.why.usual"))
+    }
+
     /// Whether any of these environment variables has a value.
     private func hasAny(of names: String...) -> Bool {
         names.contains { environment[$0]?.isEmpty == false }
@@ -118,4 +125,5 @@ struct AppearanceFlags {
     var isASCII = false
     var layout: Arrangement?
     var isHall = false
+    var picture: PictureKind?
 }

@@ -19,6 +19,7 @@ struct Config: Equatable {
     /// Whether the legend and the key hints are shown.
     var showsHints = true
     var layout: Arrangement?
+    var picture: PictureKind?
     /// For these three, nil leaves the choice to the script that is opened.
     var speed: Speed?
     var detail: Detail?

@@ -32,6 +32,7 @@ struct ConfigRow {
         word(
             "layout", \.layout,
             help: say("cli.config.help.layout", ["layouts": list(Arrangement.spellings)])),
+        word("picture", \.picture, help: say("cli.config.help.picture")),
         word("words", \.words, help: say("cli.config.help.words")),
         word("detail", \.detail, help: say("cli.config.help.detail")),
     ]

@@ -35,7 +35,7 @@ struct ResolvedAppearance {
         replies = reasonNotToAsk == nil ? CursesTerminal.query() : TerminalReplies()
         let flags = AppearanceFlags(
             theme: options.theme, color: ColorDepth(name: options.color), isASCII: options.ascii,
-            layout: options.layout, isHall: options.hall)
+            layout: options.layout, isHall: options.hall, picture: options.picture)
         if let theme = config.theme, library.named(theme) == nil {
             let reason = library.errorMessage(theme)
             problems.insert("\(folder.file.path): theme: \(reason)", at: 0)
@@ -105,6 +105,7 @@ struct ResolvedAppearance {
         model.preferences.usesMouse = plan.usesMouse.value
         model.preferences.followsBackground = plan.followsBackground
         model.prefer(speed: config.speed, detail: config.detail, words: config.words)
+        model.preferPicture(option: plan.flags.picture, setting: config.picture)
         model.announceLessonRules()
         guard let first = problems.first else { return }
         let rest = problems.count - 1

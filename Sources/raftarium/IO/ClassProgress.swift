@@ -29,9 +29,10 @@ final class ClassProgress {
         // Between two pages, the last one holds.
         let former: Int? = bookmark?.page?.source == source ? bookmark?.page?.number : nil
         let rules: [String] = model.preferences.rules.map { ["--rules", $0.rawValue] } ?? []
+        let picture: [String] = model.lessonPicture == .ring ? ["--picture", "ring"] : []
         return Bookmark.Page(
             source: source, number: model.lessonState.pageNumber ?? former ?? 1,
-            options: (model.preferences.layout == .hall ? ["--hall"] : []) + rules)
+            options: (model.preferences.layout == .hall ? ["--hall"] : []) + picture + rules)
     }
 
     /// What to print after quitting.

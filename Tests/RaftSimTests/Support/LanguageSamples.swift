@@ -78,6 +78,7 @@ struct LanguageSamples {
         case 0: .node(node())
         case 1: .log(flip() ? nil : number(99))
         case 2: .zoom(flip() ? nil : pick(LookPane.allCases))
+        case 3: .picture(pick(PictureKind.allCases))
         default: .pane(pick(LookPane.allCases.filter { $0 != .log }))
         }
     }

@@ -37,7 +37,7 @@ extension Grammar {
             .narration(.unsay(reader.isAtEnd ? nil : try reader.lastText(.text)))
         },
         CommandRow(
-            "look", "NODE | log [INDEX] | PANE | zoom PANE | zoom off | branches",
+            "look", "NODE | log [INDEX] | PANE | zoom PANE | zoom off | branches | rows | ring",
             example: "look log 41",
             offers: LookTarget.words
         ) { reader throws(ParseError) in .narration(.look(try reader.lookTarget())) },

@@ -12,6 +12,8 @@ public enum LookTarget: Hashable, Sendable {
     case branches
     /// What a page is about. A script writes this as the `focus` command.
     case focus(PageFocus)
+    /// The picture of the cluster from here on.
+    case picture(PictureKind)
 }
 
 /// A part of the screen that `look` can point at.
@@ -21,7 +23,8 @@ public enum LookPane: String, Hashable, Sendable, CaseIterable {
 
 extension LookTarget {
     /// The words that can follow `look`, besides node names.
-    static let words = LookPane.allCases.map(\.rawValue) + ["zoom", "leader", "branches"]
+    static let words: [String] =
+        LookPane.allCases.map(\.rawValue) + ["zoom", "leader", "branches", "rows", "ring"]
 }
 
 extension LookTarget: CustomStringConvertible {
@@ -32,6 +35,7 @@ extension LookTarget: CustomStringConvertible {
         case .pane(let pane): pane.rawValue
         case .zoom(let pane): "zoom \(pane?.rawValue ?? "off")"
         case .branches: "branches"
+        case .picture(let picture): picture.rawValue
         case .focus(let focus): (["focus"] + focus.words).joined(separator: " ")
         }
     }
@@ -47,6 +51,7 @@ extension TokenReader {
         }
         let word = try word(.a(.lookTarget))
         if let pane = LookPane(rawValue: String(word.text)) { return .pane(pane) }
+        if let picture = PictureKind(rawValue: String(word.text)) { return .picture(picture) }
         if word.text == "leader" { return .node(.leader) }
         guard let node = TokenReader.nodeID(word.text) else {
             throw word.fail(.notToLookAt, expected: .a(.lookTarget), among: LookTarget.words)

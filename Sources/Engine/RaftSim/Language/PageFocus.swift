@@ -31,6 +31,7 @@ public struct PageFocus: Hashable, Sendable {
         let field: Field? = Field.allCases.first { $0.pane != nil && fields.contains($0) }
         guard let pane = field?.pane else { return nil }
         var view = ShownView()
+        view.picture = nil
         view.pane = ShownView.Pane(rawValue: pane.rawValue) ?? .nodes
         view.node = nodes?.items.first?.numbered.first
         return view

@@ -1,4 +1,4 @@
 /// The two ways to draw a cluster.
-package enum PictureKind: String, Hashable, Sendable, CaseIterable {
+public enum PictureKind: String, Hashable, Sendable, CaseIterable {
     case rows, ring
 }

@@ -65,7 +65,7 @@ extension Command {
         guard case .narration(.look(let target)) = self else { return false }
         switch target {
         case .focus, .branches, .pane(.why), .zoom(.why): return false
-        case .node, .log, .pane, .zoom: return true
+        case .node, .log, .pane, .zoom, .picture: return true
         }
     }
 

@@ -22,6 +22,8 @@ package struct ShownView: Hashable, Sendable {
         case whyNot
     }
 
+    /// Nil for the side view of a `focus`, which leaves the picture as it is.
+    package var picture: PictureKind? = .rows
     package var node: NodeID?
     package var pane = Pane.nodes
     package var isZoomed = false
@@ -39,7 +41,8 @@ package struct ShownView: Hashable, Sendable {
 extension ShownView: CustomStringConvertible {
     package var description: String {
         let words: [String?] = [
-            "showing", node?.description, isZoomed ? "zoom" : nil, pane.rawValue,
+            "showing", picture == .ring ? "ring" : nil, node?.description, isZoomed ? "zoom" : nil,
+            pane.rawValue,
             number?.description, causeCount > 0 ? "cause \(causeCount)" : nil,
             inspected.map { "inspect \($0.words)" },
         ]
@@ -64,6 +67,7 @@ extension TokenReader {
     /// Parses what follows `showing`.
     mutating func shownView() throws(ParseError) -> ShownView {
         var view = ShownView()
+        if take("ring") { view.picture = .ring }
         view.node = bareWord.flatMap { TokenReader.nodeID($0[...]) }
         if view.node != nil { skip() }
         view.isZoomed = take("zoom")

@@ -25,6 +25,10 @@ package struct ScreenAnimation: Sequence, IteratorProtocol {
         package var hasFrames = true
         /// Whether the format has enough colors for pale backgrounds.
         package var hasTints = false
+        /// The picture of every frame, whatever the script and its captions choose.
+        package var picture: PictureKind?
+        /// The picture of a script that has no captions and chooses none.
+        package var uncaptionedPicture = PictureKind.rows
 
         package init() {}
     }

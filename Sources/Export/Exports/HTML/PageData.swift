@@ -149,6 +149,7 @@ struct PageData {
         case .mark(let name):
             if !isExercise { article.add(heading: name) }
             addTextStop(.mark, name, item, world)
+        case .look(.picture): break
         case .look(let target):
             article.comparison =
                 target == .branches ? PageComparison(place.branch, in: script.history, l10n) : nil

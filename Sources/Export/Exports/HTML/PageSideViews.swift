@@ -16,12 +16,14 @@ struct PageSideViews {
         guard hasViews else { return }
         var settings = ScreenAnimation.Settings()
         settings.hasTints = dark.hasTints(at: .trueColor) && light.hasTints(at: .trueColor)
+        // A web page has its own diagram of the nodes.
+        settings.picture = .rows
         var camera = PageCamera(script, span, settings: settings)
         for leg in span.legs {
             if let item = leg.item { camera.note(item) }
             guard let page = leg.page else { continue }
             camera.show(page)
-            guard !page.captions.isEmpty, let figure = PageFigure(sideViewOf: camera.model) else {
+            guard !page.captions.isEmpty, let figure = PageFigure(sideViewOf: camera.picture) else {
                 continue
             }
             var html = SVGWriter()

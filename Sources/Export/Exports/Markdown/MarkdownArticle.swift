@@ -77,7 +77,7 @@ package struct MarkdownArticle {
                 }
                 guard let page = leg.page else { continue }
                 camera.show(page)
-                add(page, of: script, camera.model)
+                add(page, of: script, camera.picture)
             }
             addLadders(of: section.span, in: (index, sectionKeys[index]), script)
         }

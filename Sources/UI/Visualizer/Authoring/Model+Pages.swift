@@ -93,7 +93,8 @@ extension Model {
         playback.jumps.leave(history.exactPlace)
         travel(to: pages[target].moment)
         let ownFilter: HistoryFilter = filter
-        selection = Selection()
+        selection = Selection(pictures: selection.pictures)
+        selection.pictures.ofScript = nil
         filter = ownFilter
         for page in pages[...target] {
             leavePage()
@@ -102,6 +103,7 @@ extension Model {
             }
         }
         enter(pages[target])
+        if pages[target].view == nil { show(picture: selection.pictures.ofScript ?? .rows) }
         lessonState.visitedPage = pages[target]
         if pages[target].captions.contains(where: \.isUnchecked) {
             showNotice(l10n.say("whatIf.checkCaption", ["edit": l10n.key(.edit)]))

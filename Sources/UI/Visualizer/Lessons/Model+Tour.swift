@@ -28,6 +28,7 @@ extension Model {
         // `restart` may have replaced the model, so set the tour again.
         lessonState.offeredTour = tour
         lessonState.tour = tour
+        beginLessonPictures()
         playback.isPlaying = false
         beginTourPage(0)
     }
@@ -56,6 +57,7 @@ extension Model {
     mutating func endTour() {
         guard lessonState.tour != nil else { return showError(l10n.say("tour.noTourIsUnder")) }
         lessonState.tour = nil
+        endTourPictures()
         playback.isForecastShown = true
         showNotice(l10n.say("tour.theTourIsOver"))
     }
@@ -75,7 +77,9 @@ extension Model {
         lessonState.tour?.isLeft = isLeft
         playback.isForecastShown = isLeft
         // After the last page, there is nothing to return to.
-        if isLeft, tour.isAtEnd { lessonState.tour = nil }
+        guard isLeft, tour.isAtEnd else { return }
+        lessonState.tour = nil
+        endTourPictures()
     }
 
     /// Goes to the next or the previous page or, if the user has strayed, back to the current one.

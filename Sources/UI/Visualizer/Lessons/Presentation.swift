@@ -14,6 +14,8 @@ struct Presentation: Sendable {
         /// Undo what was only for the previous page.
         case leavePage
         case show(ShownView)
+        /// Show the ring until the page is left.
+        case showRing
         /// Complete a view, once the cursor is at its page.
         case showDetails(ShownView)
         case travel(to: ExactPlace)
@@ -125,7 +127,7 @@ struct Presentation: Sendable {
         }
         let leaving: [Cue] = isAtStop ? [.leavePage] : []
         (isPlaying, isAtStop, isAnswered) = (true, false, false)
-        return leaving + next.viewCues
+        return leaving + viewCues(toward: nextStopIndex)
             + (start == history.place ? [.play] : [.travel(to: ExactPlace(start)), .play])
     }
 
@@ -158,7 +160,9 @@ struct Presentation: Sendable {
         let leaving: [Cue] = isAtStop ? [.leavePage] : []
         (stop, place) = (index, script.stops[index].place)
         (isConcluded, isPlaying, isAtStop, isAnswered) = (false, false, true, false)
-        let details: [Cue] = script.stops[index].view.map { [.showDetails($0)] } ?? []
+        var details: [Cue] = script.stops[index].view.map { [.showDetails($0)] } ?? []
+        // The last page may have no lines to present.
+        if script.stops[index].items.isEmpty { details += viewCues(toward: index) }
         return [.arrive(at: script.stops[index].moment)] + leaving
             + present(upTo: script.stops[index].items.upperBound) + details
     }
@@ -181,9 +185,11 @@ struct Presentation: Sendable {
         guard end > presentedCount else { return [] }
         defer { presentedCount = end }
         var cues: [Cue] = []
-        for page in script.stops {
+        for (number, page) in script.stops.enumerated() {
             for index in page.items.clamped(to: presentedCount..<end) {
-                if index == page.items.lowerBound { cues += [.leavePage] + page.viewCues }
+                if index == page.items.lowerBound {
+                    cues += [.leavePage] + viewCues(toward: number)
+                }
                 let item: Narrated = script.items[index]
                 if let view = item.view { cues.append(.show(view)) }
                 if case .look(let target) = item.narration, item.narration.focus == nil,
@@ -194,6 +200,10 @@ struct Presentation: Sendable {
             }
         }
         return cues
+    }
+
+    private func viewCues(toward stop: Int) -> [Cue] {
+        script.stops[stop].viewCues + (script.stops.leadsToRing(at: stop) ? [.showRing] : [])
     }
 
     // MARK: Back

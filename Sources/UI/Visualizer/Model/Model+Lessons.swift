@@ -84,6 +84,7 @@ extension Model {
         }
         lessonState.presentation = Presentation(script)
         playback.isForecastShown = false
+        beginLessonPictures()
         resetView()
         travel(to: script.start)
     }
@@ -133,12 +134,15 @@ extension Model {
         if !playback.isPlaying { playback.readingTimeLeft = nil }
         let cues = change(&presentation, history)
         (lessonState.presentation, lessonState.lastFocus) = (presentation, nil)
+        followPicture(of: presentation)
         for cue in cues {
             switch cue {
             case .resetView:
                 resetView()
                 // Back on the script, there is no experiment left to undo.
                 playback.jumps.forgetPlaces()
+            case .look(.picture): break
+            case .showRing: show(picture: .ring)
             case .look(let target): look(at: target)
             case .leavePage: leavePage()
             case .show(let view): selection.show(view, in: world)
@@ -156,7 +160,7 @@ extension Model {
     }
 
     mutating func resetView() {
-        selection = Selection(request: selection.request)
+        selection = Selection(request: selection.request, pictures: selection.pictures)
         filter = HistoryFilter()
         input.search = ""
         why.forgetPath()
@@ -222,6 +226,7 @@ extension Model {
         var cluster = lessonState.suspended.first ?? self
         cluster.lessonState.lessonsOpened += 1
         model.keepUserSettings(of: self)
+        model.selection.pictures.inLesson = preferences.lessonPicture
         model.recording.switchRecording(to: cluster.lessonState.lessonsOpened, after: records)
         model.lessonState.lessonName = lesson.name
         model.lessonState.suspended = [cluster]

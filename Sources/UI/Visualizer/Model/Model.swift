@@ -100,6 +100,7 @@ package struct Model: Sendable {
     /// Copies from the old model what belongs to the user rather than to a cluster.
     mutating func keepUserSettings(of old: Model) {
         (preferences, glyphs, searches) = (old.preferences, old.glyphs, old.searches)
+        selection.pictures.inFreePlay = old.selection.pictures.inFreePlay
         input.commandHistory = old.input.commandHistory
         lessonState.offeredTour = old.lessonState.offeredTour
         lessonState.catalog = old.lessonState.catalog

@@ -12,6 +12,8 @@ package struct Preferences: Sendable {
     package var keyMap = KeyMap.standard
     /// The pane arrangement that the user chose.
     package var layout = Arrangement.panes
+    /// The picture that a lesson starts with.
+    var lessonPicture = PictureKind.rows
     /// The rule set that the user chose for new clusters.
     package var rules: RuleSet?
     /// The defaults of a cluster that the user starts without a script.

@@ -10,7 +10,12 @@ package struct Selection: Equatable, Sendable {
     }
     package internal(set) var isZoomed = false
     /// The picture that is wanted. The rows take the ring's place wherever that can't be drawn.
-    package var picture = PictureKind.rows
+    /// Setting it is the user's own choice, which replaces that of a script or a caption.
+    package var picture: PictureKind {
+        get { pictures.wanted }
+        set { pictures.wanted = newValue }
+    }
+    var pictures = PictureChoice()
     /// What the pane beside the nodes shows.
     package internal(set) var side = SideView.messages
     var node: NodeID? { didSet { isNodeLookedAt = false } }
@@ -62,7 +67,11 @@ package struct Selection: Equatable, Sendable {
     /// Whether a page has chosen the view.
     var isPageView: Bool { covered != nil }
 
-    init(request: Int? = nil) { self.request = request }
+    init(request: Int? = nil, pictures: PictureChoice = PictureChoice()) {
+        self.request = request
+        self.pictures = pictures
+        self.pictures.ofPage = nil
+    }
 
     /// Whether the fault keys act on messages rather than nodes, even if no message is selected.
     var isAmongMessages: Bool { focus == .messages && side == .messages }
@@ -145,6 +154,9 @@ package struct Selection: Equatable, Sendable {
         case .zoom(let pane):
             isZoomed = pane != nil
             if let pane { focus(onPaneNamed: pane.rawValue, in: world) }
+        case .picture(let picture):
+            (pictures.ofScript, pictures.ofPage) = (picture, nil)
+            return
         case .branches, .focus: break
         }
         isLogLookedAt = focus == .log
@@ -159,6 +171,7 @@ package struct Selection: Equatable, Sendable {
                 isZoomed: isZoomed, logCursor: logCursor)
         if node != view.node { (node, isLeaderChosen) = (view.node, false) }
         isZoomed = view.isZoomed
+        pictures.ofPage = view.picture ?? pictures.ofPage
         focus(onPaneNamed: view.pane.rawValue, in: world)
         switch (view.pane, view.number) {
         case (.messages, _): message = view.number
@@ -174,6 +187,7 @@ package struct Selection: Equatable, Sendable {
 
     /// Undoes `show`, and closes Why, whose explanation was about the page's moment.
     mutating func leavePage() {
+        pictures.ofPage = nil
         if let old = covered.take() {
             (node, focus, side, isZoomed) = (old.node, old.focus, old.side, old.isZoomed)
             isNodeLookedAt = old.isNodeLookedAt
