@@ -41,7 +41,7 @@ package struct ScreenSVG {
         }
     }
 
-    /// The backgrounds and lines that begin in some columns of a row, drawn as if it were the first.
+    /// The backgrounds and lines that begin in some columns of a row, drawn in the first row.
     func ground(of y: Int, columns: Range<Int>, _ buffer: ScreenBuffer) -> String {
         var svg = SVGWriter()
         drawBackgrounds(of: y, buffer, at: 0, columns: columns, in: &svg)

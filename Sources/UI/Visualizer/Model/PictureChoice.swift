@@ -24,7 +24,7 @@ struct PictureChoice: Equatable, Sendable {
 }
 
 extension Model {
-    /// Sets the picture to start with. Lessons are written for the rows, so they ignore the setting.
+    /// Sets the first picture. Lessons are written for the rows, so they ignore the setting.
     package mutating func preferPicture(option: PictureKind?, setting: PictureKind?) {
         preferences.lessonPicture = option ?? .rows
         selection.pictures.inFreePlay = option ?? setting ?? .rows
