@@ -71,7 +71,8 @@ struct ScriptErrorTests {
             (
                 "look n0",
                 #"6: "n0" is not a valid target for "look"; "#
-                    + "expected a node such as n3, a pane name, or the keyword zoom"
+                    + "expected a node such as n3, a pane name, or one of the keywords "
+                    + "zoom, rows, and ring"
             ),
             ("check 123", #"7: "123" is not a digest; expected 16 hexadecimal digits"#),
             (

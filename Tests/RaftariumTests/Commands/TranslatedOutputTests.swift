@@ -27,6 +27,7 @@ struct TranslatedOutputTests {
         }
         names.formUnion(HelpTopic.allCases.map(\.rawValue))
         names.formUnion(Arrangement.allCases.map(\.rawValue))
+        names.formUnion(PictureKind.allCases.map(\.rawValue))
         names.formUnion(RuleSet.allCases.map(\.rawValue))
         names.formUnion(AttachCommand.Faults.allCases.map(\.rawValue))
         names.formUnion(LoggingSnippet.allCases.map(\.rawValue))
