@@ -7,7 +7,7 @@ struct HardCodedTextTests {
     /// The modules that show text through the catalog, and the modules below them.
     static let modules: Set = [
         "RaftCore", "RaftStore", "RaftWorld", "RaftSim", "TerminalUI", "Visualizer", "Narrators",
-        "Scenes", "NodeTable", "Debugger", "Exports",
+        "Scenes", "NodeTable", "NodeRing", "Debugger", "Exports",
         "CursesTerminal", "raftarium", "RaftTrials", "LogReports", "IncidentUI", "AttachReports",
     ]
 

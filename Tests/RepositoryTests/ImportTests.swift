@@ -102,10 +102,12 @@ struct ImportTests {
 
     /// It needs RaftSim for IDs and entries, so the compiler can't hide the rest.
     @Test(
-        "the node table reads only its scene",
+        "a picture reads only its scene",
         arguments: ["Simulation", ": History", ".world", "ClusterOverview", "FocusedPage"])
     func nodeTable(bypass: String) throws {
-        let files = try SourceTree.shared.sources.filter { $0.module == "NodeTable" }
+        let files = try SourceTree.shared.sources.filter {
+            ["NodeTable", "NodeRing"].contains($0.module)
+        }
         #expect(!files.isEmpty)
         #expect(files.filter { !$0.lines(containing: bypass).isEmpty }.map(\.path) == [])
     }
@@ -125,7 +127,7 @@ struct ImportTests {
     func purity() throws {
         let pure: Set = [
             "RaftCore", "RaftStore", "RaftSim", "TerminalUI", "Localization", "Visualizer",
-            "Scenes", "NodeTable", "Debugger", "Exports", "SideViews", "AttachTrials",
+            "Scenes", "NodeTable", "NodeRing", "Debugger", "Exports", "SideViews", "AttachTrials",
             "ContentLibrary", "HelpSearch", "LogChecker", "LogEvents", "RaftWorld", "RaftTrials",
             "Forecasts", "Narrators", "Incidents", "LogReports", "IncidentUI", "AttachCore",
         ]

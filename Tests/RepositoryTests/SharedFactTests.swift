@@ -17,6 +17,7 @@ struct SharedFactTests {
 
     private static let views = [
         "Sources/Text/Narrators/", "Sources/UI/Scenes/", "Sources/UI/NodeTable/",
+        "Sources/UI/NodeRing/",
         "Sources/UI/PictureParts/", "Sources/UI/Debugger/", "Sources/UI/Visualizer/",
         "Sources/Export/",
     ]

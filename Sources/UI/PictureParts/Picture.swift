@@ -1,4 +1,5 @@
 import RaftSim
+import Scenes
 import TerminalUI
 
 /// A `Scene` that is fitted into a part of the screen. It knows where everything is without
@@ -6,6 +7,9 @@ import TerminalUI
 package protocol Picture {
     @discardableResult
     func render(on buffer: inout ScreenBuffer) -> DrawnMarks
+
+    /// Explains some symbols as this picture draws them.
+    func legend(of symbols: Set<LegendSymbol>) -> Legend
 
     /// What is at a point of the screen.
     func target(at point: Point) -> PictureTarget?

@@ -4,12 +4,32 @@ import TerminalUI
 /// A packet as it is drawn: a label on a block of its color, and an arrowhead in front. Without a
 /// label, it is the bare arrowhead.
 package struct Pill {
-    package enum Heading { case left, right, up, down }
+    /// Clockwise from the top.
+    package enum Heading: CaseIterable {
+        case up, upRight, right, downRight, down, downLeft, left, upLeft
+
+        fileprivate var isLeftward: Bool { self == .downLeft || self == .left || self == .upLeft }
+
+        fileprivate var arrow: Character {
+            switch self {
+            case .up: "↑"
+            case .upRight: "↗"
+            case .right: "→"
+            case .downRight: "↘"
+            case .down: "↓"
+            case .downLeft: "↙"
+            case .left: "←"
+            case .upLeft: "↖"
+            }
+        }
+    }
 
     package enum Look {
         case filled
         /// For a row whose neighbors are too near for blocks, and for words beside a wire.
         case plain
+        /// Filled, with a thin arrow inside, which can point in any direction.
+        case enclosing
     }
 
     package let packet: Packet
@@ -49,21 +69,36 @@ package struct Pill {
         width = TextMetrics.width(text, glyphs: glyphs) + tipWidth
     }
 
+    /// A pill for a link that may be slanted. It needs Unicode.
+    package init(_ packet: Packet, heading: Heading, enclosing text: String, _ glyphs: Glyphs) {
+        self.packet = packet
+        self.heading = heading
+        look = .enclosing
+        let arrow: Character =
+            packet.state == .flying ? heading.arrow : Self.tip(packet, heading, glyphs)
+        let words: String = heading.isLeftward ? "\(arrow) \(text)" : "\(text) \(arrow)"
+        label = packet.isRoutine ? words : " \(words) "
+        width = TextMetrics.width(label, glyphs: glyphs)
+    }
+
     package func draw(at origin: Point, on canvas: inout Canvas) {
         canvas.marks.symbols.insert(packet.state == .held ? .held : .message)
-        let symbol: Character = tip(canvas.glyphs)
+        guard look != .enclosing else {
+            return canvas.put(Phrase(label, labelInk), origin.x, origin.y)
+        }
+        let symbol: Character = Self.tip(packet, heading, canvas.glyphs)
         guard !label.isEmpty else { return canvas.put(symbol, at: origin.x, origin.y, tipInk) }
         let tip = Phrase(String(symbol), tipInk)
         let words = Phrase(label, labelInk)
         canvas.put(heading == .right ? words + tip : tip + words, origin.x, origin.y)
     }
 
-    private func tip(_ glyphs: Glyphs) -> Character {
+    private static func tip(_ packet: Packet, _ heading: Heading, _ glyphs: Glyphs) -> Character {
         switch (packet.state, heading) {
         case (.held, _): glyphs.paused
         case (.lost, _): glyphs.times
-        case (.flying, .left): glyphs.arrowLeft
-        case (.flying, .right): glyphs.arrowRight
+        case (.flying, .left), (.flying, .upLeft), (.flying, .downLeft): glyphs.arrowLeft
+        case (.flying, .right), (.flying, .upRight), (.flying, .downRight): glyphs.arrowRight
         case (.flying, .up): glyphs.arrowUp
         case (.flying, .down): glyphs.arrowDown
         }
@@ -75,7 +110,7 @@ package struct Pill {
         if packet.isSelected { return .cursor }
         let color = Ink(packet.style)
         guard !packet.isRoutine else { return color }
-        guard look == .filled, packet.style != .textDim else { return color.bold }
+        guard look != .plain, packet.style != .textDim else { return color.bold }
         return color.with(.bright).bold
     }
 }

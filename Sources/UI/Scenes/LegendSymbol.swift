@@ -6,6 +6,8 @@ import RaftSim
 /// The cases are in order of importance. Those of a passing event come before those that stay on
 /// the screen, which a reader has had time to learn.
 package enum LegendSymbol: String, CaseIterable {
+    /// The election timer in the ring.
+    case arc
     case conflicting, probe, nextIndex, matchIndex, chunkLost, pendingApplied, held
     case memory, stored, inFlight, unknown, folded, compacted, committed, timer
     case term, indexes, acknowledged, countedCopy, counted, message
@@ -25,7 +27,7 @@ package enum LegendSymbol: String, CaseIterable {
     package var isLabeled: Bool {
         switch self {
         case .conflicting, .probe, .nextIndex, .matchIndex, .chunkLost, .pendingApplied, .held,
-            .memory, .stored, .inFlight, .unknown, .folded, .committed, .compacted:
+            .memory, .stored, .inFlight, .unknown, .folded, .committed, .compacted, .arc:
             false
         case .term, .indexes, .acknowledged, .countedCopy, .counted, .message, .chunks, .candidate,
             .crash, .noLeader, .timer, .gap:

@@ -107,6 +107,9 @@ package final class Scene: Localizing {
     /// The sides of a partition; one if there is none.
     package var sides: [NodeSet] { cluster.groups }
 
+    /// The same, even if there are too many sides for the rows' walls.
+    package var connectedGroups: [NodeSet] { cluster.connectedGroups }
+
     /// What makes a majority; nil if the page hides that.
     package var quorum: Quorum? { viewpoint.shows(.quorum) ? cluster.quorum : nil }
 

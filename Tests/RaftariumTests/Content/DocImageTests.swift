@@ -39,13 +39,19 @@ struct DocImageTests {
         name: "snapshot",
         arguments: [Repository.url("\(folder)/snapshot.raft").path, "--size", "80x24"])
 
+    static let ring = Picture(
+        name: "ring",
+        arguments: [
+            Repository.url("\(folder)/ring.raft").path, "--size", "120x36", "--picture", "ring",
+        ])
+
     static let folder = "Sources/Documentation/Images"
 
     @Test(
         "each image matches its command's current output (UPDATE=1 regenerates it)", .slow,
         // The screens take seconds to export.
         arguments: TestTier.isExtended || isUpdatingSnapshots
-            ? all + [film, overview, snapshot] : [ladder])
+            ? all + [film, overview, snapshot, ring] : [ladder])
     func current(_ picture: Picture) throws {
         let output = try TemporaryFolder()
         try printedErrors {

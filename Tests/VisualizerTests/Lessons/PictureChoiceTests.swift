@@ -92,6 +92,7 @@ struct PictureChoiceTests {
     @Test("a caption keeps its picture in a recording, a tidied script, and a what-if")
     func recording() throws {
         var model: Model = modelAfter("run until leader", nodes: 3, seed: 7, isRecorded: true)
+        model.preferences.hasTints = true
         press(":say Rows\n:crash n3\n:run 10ms\n", on: &model)
         model.selection.picture = .ring
         press(":say Ring\n", on: &model)
@@ -111,6 +112,7 @@ struct PictureChoiceTests {
     @Test("an author who turns to a caption sees its picture, and then their own again")
     func turning() {
         var model: Model = modelWithLeader()
+        model.preferences.hasTints = true
         press(":say Rows\n:run 10ms\n", on: &model)
         model.selection.picture = .ring
         press(":say Ring\n:run 10ms\n", on: &model)

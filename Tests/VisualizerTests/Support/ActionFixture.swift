@@ -16,6 +16,7 @@ struct ActionFixture: Sendable {
     var nodes = 5
     var isPresented = false
     var isAttached = false
+    var hasTints = false
     /// Pressed before the action's key.
     var before: [Key] = []
     /// Typed after the key if the action opens a prompt, followed by enter.
@@ -39,6 +40,7 @@ struct ActionFixture: Sendable {
     func model() throws -> Model {
         if isPresented { return try modelPresenting(session) }
         var model = ActionFixture.model(session, nodes: nodes)
+        model.preferences.hasTints = hasTints
         if isAttached { (model.backend, model.source) = (EchoingCluster(), EchoingSource()) }
         return model
     }
@@ -139,6 +141,9 @@ struct ActionFixture: Sendable {
             ActionFixture(
                 before: keys("r"),
                 holds: { $1.selection.side == $0.selection.side.moved(by: -1, in: $0.world) })
+        case .picture:
+            ActionFixture(
+                hasTints: true, holds: { $0.layout?.ring == nil && $1.layout?.ring != nil })
         case .zoom: ActionFixture(holds: { !$0.selection.isZoomed && $1.selection.isZoomed })
         case .up: ActionFixture(before: keys("3"), holds: { $1.selectedNode == NodeID(2) })
         case .down: ActionFixture(before: keys("3"), holds: { $1.selectedNode == NodeID(4) })

@@ -15,7 +15,7 @@ package enum Action: String, Hashable, Sendable, CaseIterable {
     case branchTree, nameBranch, present, nextStop, previousStop, resetScene
     case menu, filter, copy, halfPageUp, halfPageDown, logStart, selectLeader
     case command, search, searchNext, searchPrevious, help, why, whyNot, back, suspend, quit, theme
-    case hints, mouse, lessons, tour, rebuild
+    case picture, hints, mouse, lessons, tour, rebuild
     case source, breakpoint, editor
     case whatIf, remove, edit, insert
 }
@@ -142,6 +142,7 @@ extension Action {
             row(.nextView, [.character("r")], .looking),
             row(.previousView, [.character("R")], .looking),
             row(.zoom, [.character("z")], .looking),
+            row(.picture, [.character("Z")], .looking),
             row(.up, [.up, .character("k")], .looking),
             row(.down, [.down, .character("j")], .looking),
             row(.left, [.left, .character("h")], .looking),

@@ -129,10 +129,3 @@ struct CardColumns {
         blockName = (columns.lowerBound + 1..<columns.lowerBound + 1 + width, scale)
     }
 }
-
-extension Localizer {
-    /// The names of the commit and applied index. TinyKV's are fields, and are never translated.
-    var indexNames: (commit: String, applied: String) {
-        wording == .tinykv ? ("committed", "applied") : (say("card.commit"), say("card.applied"))
-    }
-}

@@ -10,7 +10,7 @@ struct NodeCard: Localizing {
     private let scene: Scene
     private let card: CardColumns
     private let band: Band
-    private let look: CardLook
+    private let look: NodeLook
     private let timerLook: TimerLook
 
     /// How much of its election timer a card shows.
@@ -31,7 +31,7 @@ struct NodeCard: Localizing {
         self.scene = scene
         self.card = card
         self.band = card.hasValuesInBase ? Band(row: band.wire) : band
-        look = CardLook(of: node, in: scene, hasTints: hasTints)
+        look = NodeLook(of: node, in: scene, hasTints: hasTints)
         timerLook = timer
     }
 
@@ -196,22 +196,10 @@ struct NodeCard: Localizing {
         let hasVoted: Bool = node.values[.vote] != .node(.none)
         guard hasVoted || scene.isFocused, let text = node.voteText(l10n) else { return Phrase() }
         let plain: Ink = scene.isFocused && hasVoted ? .text : .dim
-        let wanted: Ink = candidateInk ?? plain
+        let wanted: Ink = scene.styleOfCandidate(backedBy: node).map { Ink($0) } ?? plain
         let shortened: String = TextMetrics.truncated(
             text, columns: card.voteWidth(l10n) - 1, glyphs: glyphs)
         return Phrase(shortened, ink(wanted, for: .vote))
-    }
-
-    /// While an election runs, a vote has the color of its candidate.
-    private var candidateInk: Ink? {
-        guard let position = scene.nodes.firstIndex(where: { $0.id == node.status.vote }) else {
-            return nil
-        }
-        let chosen: SceneNode = scene.nodes[position]
-        guard chosen.status.role == .candidate, chosen.status.term == node.status.term else {
-            return nil
-        }
-        return scene.roleFill(of: chosen).map { Ink($0.style) }
     }
 
     private func text(of field: NodeField) -> String? { node.values[field]?.text(l10n) }

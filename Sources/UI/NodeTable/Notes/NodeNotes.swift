@@ -180,28 +180,7 @@ struct NodeNotes: Localizing {
     // MARK: Clients and progress
 
     private var request: [Note] {
-        guard let request = node.request else { return [] }
-        let format = UserRequestFormatter(request, l10n)
-        switch request.outcome {
-        case .waiting, .forwarded: return [Note(format.labels, .text, .vital)]
-        case .refusal(.staleCommand) where l10n.wording != .tinykv:
-            // The name of that error means nothing outside TinyKV's code.
-            let forms: [String] = forms("ending.label.unknown", ["command": format.command])
-            return [Note(Array(forms.dropFirst()), Ink(.noticeWarning, .bold), .vital)]
-        case .unknown, .refusal(.staleCommand):
-            return [Note(format.labels, Ink(.noticeWarning, .bold), .vital)]
-        case .success, .refusal, .reported: break
-        }
-        let ink = Ink(request.isSuccess ? .messageReplyOK : .messageReplyNo, .bold)
-        guard request.isSuccess, !request.hasValue else {
-            return [Note(format.labels, ink, .vital)]
-        }
-        // Beside an entry that is not committed, a bare OK would seem to confirm that.
-        let hasOpenEntry: Bool = node.log.last > node.status.commit ?? 0
-        let named: [String] = [format.labels[0], format.reply].map {
-            say("card.replyTo", ["command": format.command, "reply": $0])
-        }
-        return [Note(hasOpenEntry ? named : named.prefix(1) + format.labels, ink, .vital)]
+        node.request.map { [Note(phrases: RequestNote($0, at: node, l10n).forms, .vital)] } ?? []
     }
 
     /// The leader's matchIndex and nextIndex for the node, while they say more than its log does.

@@ -10,12 +10,7 @@ extension Note {
     init(_ tally: SceneTally, color: Ink, width: Int, namesSubject: Bool, _ scene: Scene) {
         let marks = TallyMarks(tally, color: color, scene.glyphs)
         let blank = Phrase(" ", color)
-        let names: [String] =
-            switch tally.subject {
-            case .votes: scene.forms("tally.ofVotes")
-            case .preVotes: scene.forms("tally.ofPreVotes")
-            case .entry(let index): scene.forms("tally.ofEntry", ["index": index])
-            }
+        let names: [String] = tally.subjectForms(scene.l10n)
         let named: [Phrase] = marks.forms.flatMap { form in
             names.phrases(color.bold).map { form + blank + $0 }
         }

@@ -9,4 +9,9 @@ package struct DrawnMarks {
     package internal(set) var collisions: [Point] = []
 
     package init() {}
+
+    package mutating func add(_ other: DrawnMarks) {
+        symbols.formUnion(other.symbols)
+        collisions += other.collisions
+    }
 }

@@ -29,6 +29,7 @@ extension LegendSymbol {
             case .stored: gray("[ ]")
             case .committed: glyphs == .unicode ? gray("\(glyphs.boxFull)") : gray("  ", .solid)
             case .timer: Span(form == .underlined ? "__" : twice(line), .timerLow)
+            case .arc: Span(glyphs == .unicode ? "⠶⠶" : "::", .timerLow)
             case .inFlight: gray(" \(glyphs.arrowRight) ", .pale)
             case .term: Span("t1", .term(1), .bold)
             case .compacted: gray("1\(glyphs.dash)N")

@@ -14,6 +14,8 @@ package struct ClusterOverview {
     package let currentLeader: NodeID?
     /// The sides of a partition; one group if there is none.
     package let groups: [NodeSet]
+    /// The same, however many there are.
+    let connectedGroups: [NodeSet]
     package let members: Configuration
     package let quorum: Quorum
     package let term: Term
@@ -31,7 +33,8 @@ package struct ClusterOverview {
         committed = world.committedIndex
         logs = zip(statuses, world.standings).map { NodeLog($0, world.nodes[$0.id.arrayIndex], $1) }
         flights = world.network.flights
-        groups = world.partitionGroups
+        connectedGroups = world.connectedGroups
+        groups = world.walled(connectedGroups)
         members = world.clusterConfiguration
         quorum = world.clusterQuorum
         term = statuses.compactMap(\.term).max() ?? 0
@@ -131,8 +134,9 @@ extension Simulation {
 
     /// The groups of nodes between which no message can pass in either direction. All nodes form
     /// one group if there is no partition, or if it would need too many walls.
-    package var partitionGroups: [NodeSet] {
-        let groups = connectedGroups
-        return groups.count - 1 <= Simulation.maxWalls ? groups : [NodeSet(first: nodes.count)]
+    package var partitionGroups: [NodeSet] { walled(connectedGroups) }
+
+    fileprivate func walled(_ groups: [NodeSet]) -> [NodeSet] {
+        groups.count - 1 <= Simulation.maxWalls ? groups : [NodeSet(first: nodes.count)]
     }
 }

@@ -51,7 +51,7 @@ extension Scene {
 }
 
 /// Chooses who speaks on each side of a partition, and what each link says.
-private struct ConversationBuilder {
+struct ConversationBuilder {
     let scene: Scene
     let traffic: SceneMessages
     let shown: NodeSet
@@ -73,7 +73,7 @@ private struct ConversationBuilder {
 
     // MARK: Who speaks
 
-    private func speaker(among members: NodeSet) -> NodeID? {
+    func speaker(among members: NodeSet) -> NodeID? {
         if let hub = scene.selectedFlight?.ends.hub, members.contains(hub) { return hub }
         let active: [NodeID] = members.filter { scene[$0].leadsOrCampaigns }
         let wishes: [NodeID?] = [scene.cursor.node, scene.isFocused ? nil : scene.toldNode]
@@ -110,7 +110,7 @@ private struct ConversationBuilder {
 
     // MARK: What the links say
 
-    private func conversation(of speaker: NodeID, among members: NodeSet) -> Conversation {
+    func conversation(of speaker: NodeID, among members: NodeSet) -> Conversation {
         let node: SceneNode = scene[speaker]
         let style: StyleRole = scene.roleFill(of: node)?.style ?? .messageLost
         var byPeer: [[SceneMessage]] = Array(repeating: [], count: scene.nodes.count)

@@ -19,6 +19,8 @@ package struct SceneMessages {
     package let inFlight: [SceneMessage]
     /// Those that were lost on their links a moment ago, newest first. A ballot shows its own.
     package let lost: [LostMessage]
+    /// Those that a cut link has stopped a moment ago.
+    let lostAtCuts: [LostMessage]
     private let cluster: ClusterOverview
     private let l10n: Localizer
     private let glyphs: Glyphs
@@ -33,6 +35,7 @@ package struct SceneMessages {
         self.glyphs = glyphs
         let now = cluster.world.now
         inFlight = cluster.flights.filter(isShown).map { SceneMessage($0, at: now) }
+        lostAtCuts = lost.filter { $0.reason == .linkCut }
         self.lost = lost.filter { $0.reason != .receiverDown && !$0.kind.isAboutVotes }
     }
 

@@ -101,6 +101,14 @@ package struct RoleLabel {
 }
 
 extension Scene {
+    /// While an election runs, the color of the candidate that a node has voted for.
+    package func styleOfCandidate(backedBy node: SceneNode) -> StyleRole? {
+        guard let chosen = nodes.first(where: { $0.id == node.status.vote }),
+            chosen.status.role == .candidate, chosen.status.term == node.status.term
+        else { return nil }
+        return roleFill(of: chosen)?.style
+    }
+
     /// The color and the fill of a leader or candidate; nil for any other node.
     package func roleFill(of node: SceneNode) -> (style: StyleRole, fill: Modifiers)? {
         switch node.role.style {

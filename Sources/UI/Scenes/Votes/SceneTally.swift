@@ -49,6 +49,8 @@ package struct SceneTally {
         case .won: verdict = .wonWithoutMajority
         case .ended: verdict = .ended
         case .running where world.cannotWin(campaign): verdict = .cannotWin
+        case .running where !campaign.isPreVote && world.nobodyCanWin(campaign.term):
+            verdict = .cannotWin
         case .running: verdict = hasMajority ? .majority : .counting
         }
     }
@@ -155,6 +157,15 @@ package struct SceneTally {
 }
 
 extension SceneTally {
+    /// The forms of what it counts.
+    package func subjectForms(_ l10n: Localizer) -> [String] {
+        switch subject {
+        case .votes: l10n.forms("tally.ofVotes")
+        case .preVotes: l10n.forms("tally.ofPreVotes")
+        case .entry(let index): l10n.forms("tally.ofEntry", ["index": index])
+        }
+    }
+
     /// The forms of its verdict, the longest first.
     package func verdictForms(_ l10n: Localizer) -> [String] {
         switch verdict {

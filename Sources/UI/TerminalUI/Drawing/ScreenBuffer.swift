@@ -29,13 +29,16 @@ package struct ScreenBuffer: Equatable, Sendable {
     }
 
     /// A copy of those rows of some areas that are not empty, one below the other.
-    package func compacting(_ areas: [Rect]) -> ScreenBuffer {
+    /// - Parameter kept: rows that stay even if they are empty.
+    package func compacting(_ areas: [Rect], keeping kept: Range<Int> = 0..<0) -> ScreenBuffer {
         var rows: [ArraySlice<Cell>] = []
         for area in areas {
             for y in area.y..<area.maxY {
                 let start: Int = y * size.width
                 let row: ArraySlice<Cell> = cells[start...].prefix(size.width)
-                if row.contains(where: { $0.scalar != " " }) { rows.append(row) }
+                if kept.contains(y) || row.contains(where: { $0.scalar != " " }) {
+                    rows.append(row)
+                }
             }
         }
         var copy = ScreenBuffer(size: Size(width: size.width, height: rows.count), glyphs: glyphs)

@@ -41,6 +41,10 @@ struct ColorMixer {
         case .pale:
             ground = pale(color, for: role)
             return DerivedColors.Pair(ground: ground, text: readable(shown, on: ground))
+        case .deep where role == .roleFollower:
+            // A follower's disc has to be seen as round, without drawing the eye from the leader.
+            let muted: Color = color.blended(60, into: color.gray)
+            ground = nearest(muted.blended(isDark ? 42 : 30, into: paper.background))
         case .deep:
             ground = chosen.deep[color].map(nearest) ?? (keepsDarkColors ? shown : deep(color))
         case .bright:

@@ -27,9 +27,9 @@ package struct PageFigure {
         let model: Model = Self.framing(original, columns: width)
         let layout: ScreenLayout? = model.layout
         let pane: PaneName? = model.paneInFigure
-        var areas: [Rect?] = [
-            layout?.table, layout?.divider, pane.flatMap { layout?.rect(of: $0) },
-        ]
+        // The ring's legend is within its area.
+        let divider: Rect? = layout?.ring == nil ? layout?.divider : nil
+        var areas: [Rect?] = [layout?.table, divider, pane.flatMap { layout?.rect(of: $0) }]
         if model.input.overlay != nil { areas = [Rect(model.size).dropLast(rows: 1)] }
         let headline: Headline? = model.pictured.headlineInFigure
         picture = Self.draw(
@@ -85,7 +85,10 @@ package struct PageFigure {
         sheet.write(lines, in: top.withinMargins.inset(columns: 1))
         if !top.isEmpty { ClockView(model: model).render(in: top.withinMargins, on: &sheet) }
         inspector?.render(model, in: bottom, on: &sheet)
-        return sheet.compacting([top] + areas + [bottom])
+        // Without its blank rows, a ring would no longer be round.
+        let ring: Rect? = model.input.overlay == nil ? model.layout?.ring?.ring : nil
+        return sheet.compacting(
+            [top] + areas + [bottom], keeping: ring.map { $0.y..<$0.maxY } ?? 0..<0)
     }
 
     /// The rows of the headline. The first leaves room for the clock, and is there for it anyway.

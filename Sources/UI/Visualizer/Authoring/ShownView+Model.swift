@@ -7,7 +7,7 @@ extension ShownView {
     /// What is on the screen; nil if a reader sees the same without being told.
     init?(of model: Model) {
         self.init()
-        picture = model.selection.picture
+        picture = model.layout?.ring == nil ? .rows : .ring
         node = model.selectedNode
         pane = model.shownPane
         if model.input.inspected?.place == model.history.place {

@@ -62,6 +62,7 @@ private struct Availability: ModelLocalizing {
             guard let leader = world.leader else { return say("disabled.nobodyLeads") }
             return action == .transfer && model.selectedNode == leader
                 ? say("disabled.leadsAlready", ["node": leader]) : nil
+        case .picture: return model.reasonAgainstRing
         case .healAll: return world.network.hasCutLink ? nil : say("disabled.noLinkIsCut")
         case .tour: return model.lessonState.offeredTour == nil ? say("tour.thereIsNoTour") : nil
         case .addNode: return world.nextNode == nil ? say("disabled.mostNodes") : nil

@@ -79,6 +79,7 @@ extension Model {
         case .nextPane, .previousPane: moveFocus(by: action == .nextPane ? 1 : -1)
         case .nextView, .previousView: cycleSideView(by: action == .nextView ? 1 : -1)
         case .zoom: selection.isZoomed.toggle()
+        case .picture: switchPicture()
         case .up, .down, .pageUp, .pageDown, .halfPageUp, .halfPageDown: moveVertically(action)
         case .left, .right: moveInLog(by: action == .left ? -1 : 1)
         case .logStart: selection.toggleLogStart(in: world)

@@ -53,7 +53,10 @@ extension Model {
     /// Applies the last picture that a presentation has chosen. Turning back replays earlier lines,
     /// so a line that is already in effect must not undo the user's choice.
     mutating func followPicture(of presentation: Presentation) {
-        let line: Narrated? = presentation.script.items.prefix(presentation.presentedCount).last {
+        // A lesson's cover already has the picture of its first page.
+        let firstPage: Int = presentation.script.stops.first?.items.upperBound ?? 0
+        let count: Int = max(presentation.presentedCount, firstPage)
+        let line: Narrated? = presentation.script.items.prefix(count).last {
             $0.narration.picture != nil
         }
         guard line?.order != selection.pictures.lineOrder else { return }

@@ -1,4 +1,6 @@
+import NodeRing
 import NodeTable
+import PictureParts
 import RaftSim
 import Scenes
 
@@ -59,12 +61,18 @@ extension Model {
     }
 
     var overview: ClusterOverview { ClusterOverview(world, since: playback.changes) }
+
+    /// The nodes as a layout shows them; nil if it doesn't.
+    func picture(in layout: ScreenLayout) -> (any Picture)? {
+        guard let plan = layout.ring else { return NodeTableView(self, layout) }
+        return NodeRingView(Scene(history, viewpoint, l10n, glyphs), plan)
+    }
 }
 
 extension NodeTableView {
     /// - Returns: nil if the layout does not show the table.
     init?(_ model: Model, _ layout: ScreenLayout) {
-        guard let rect = layout.table else { return nil }
+        guard let rect = layout.table, layout.ring == nil else { return nil }
         var viewpoint = model.viewpoint
         switch layout.parts {
         case .namesAndGrid: viewpoint.hasBallots = false

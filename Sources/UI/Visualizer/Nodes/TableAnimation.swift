@@ -1,4 +1,4 @@
-import NodeTable
+import PictureParts
 import RaftSim
 import TerminalUI
 
@@ -43,10 +43,12 @@ package struct TableAnimation: Sendable {
     func frames(on screen: ScreenBuffer) -> [ScreenBuffer] {
         models.map { model in
             var buffer = screen
-            guard let layout = model.layout, let table = layout.table else { return buffer }
-            buffer.fill(table)
-            NodeTableView(model, layout)?.render(on: &buffer)
-            if layout.arrangement == .hall { LargeHeadline.brighten(in: table, on: &buffer) }
+            guard let layout = model.layout else { return buffer }
+            for area in layout.pictureAreas { buffer.fill(area) }
+            model.picture(in: layout)?.render(on: &buffer)
+            for area in layout.pictureAreas where layout.arrangement == .hall {
+                LargeHeadline.brighten(in: area, on: &buffer)
+            }
             return buffer
         }
     }

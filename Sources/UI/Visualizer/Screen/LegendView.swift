@@ -1,4 +1,3 @@
-import NodeTable
 import PictureParts
 import Scenes
 import TerminalUI
@@ -15,13 +14,14 @@ struct LegendView {
     ]
 
     /// - Parameter drawn: the symbols that are on the screen.
-    init(of table: NodeTableView, drawn: Set<LegendSymbol>, _ model: Model) {
+    init(of picture: any Picture, drawn: Set<LegendSymbol>, _ model: Model) {
         var symbols: Set<LegendSymbol> = drawn
         if model.playback.runningCommentary != nil {
             let brief: Set<LegendSymbol> = model.world.longestLog > 0 ? Self.briefWhilePlaying : []
             symbols = model.preferences.hasFullLegend ? Self.fullWhilePlaying : brief
+            symbols.formUnion(drawn.intersection([.arc]))
         }
-        legend = table.legend(of: symbols)
+        legend = picture.legend(of: symbols)
     }
 
     /// - Parameter room: for the brief legend.

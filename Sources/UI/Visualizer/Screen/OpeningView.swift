@@ -24,7 +24,7 @@ struct OpeningView {
         var rect: Rect { Rect(x: x, y: y, width: width, height: 1) }
     }
 
-    private static let actions: [Action] = [.playOrPause, .tour, .lessons, .help]
+    private static let actions: [Action] = [.playOrPause, .tour, .lessons, .picture, .help]
     /// The columns between the name and the sentence, and between two buttons.
     private static let gap = 3
     /// Beside block letters, a narrower sentence would take more rows than they do.

@@ -1,5 +1,4 @@
 import Narrators
-import NodeTable
 import PictureParts
 import RaftSim
 import Scenes
@@ -12,8 +11,8 @@ struct PanesView: ModelLocalizing {
     /// The model at the cursor, for History and Why. The other panes may show an earlier cause.
     @Shared private var present: Model
     let layout: ScreenLayout
-    /// The table of nodes. It is built once and shared within a frame.
-    let table: NodeTableView?
+    /// The rows or the ring. It is built once and shared within a frame.
+    let picture: (any Picture)?
     /// The card for what is selected in the table, which replaces the History pane.
     private let card: CardView?
     private let status: StatusLine
@@ -23,8 +22,8 @@ struct PanesView: ModelLocalizing {
         let model = model.pictured
         _model = Shared(wrappedValue: model)
         self.layout = layout
-        table = NodeTableView(model, layout)
-        card = table == nil ? nil : CardView(in: model)
+        picture = model.picture(in: layout)
+        card = picture == nil ? nil : CardView(in: model)
         status = StatusLine(model, layout)
     }
 
@@ -36,7 +35,9 @@ struct PanesView: ModelLocalizing {
             let key = PaneCacheKey(of: slot.pane, in: model)
             let old = cache.pane(at: slot, key: key)
             let question = slot.pane == .why ? WhyQuestion.missing(in: present) : nil
-            if let old, old.question == question { return old }
+            // A pane beside the ring is inside the ring's slot, and is erased with it.
+            let isErased: Bool = layout.ring != nil && new.contains(.nodes)
+            if let old, old.question == question, !isErased { return old }
             new.insert(slot.pane)
             let why = slot.pane == .why ? WhyView(model: present, saying: old?.why) : nil
             if cache.screen != nil { buffer.fill(slot.rect) }
@@ -75,7 +76,8 @@ struct PanesView: ModelLocalizing {
     private func renderFrame(symbols: Set<LegendSymbol>, on buffer: inout ScreenBuffer) {
         status.render(on: &buffer)
         // A lesson, a hall and a figure have no names, but often no timeline either.
-        let isDividerFree: Bool = layout.rect(of: .time) != layout.divider && !isFreePlay
+        let isDividerFree: Bool =
+            layout.ring != nil || layout.rect(of: .time) != layout.divider && !isFreePlay
         var legendRoom: Rect = status.leaving(layout.divider).dropLast(columns: 1)
             .prefix(rows: isDividerFree ? 1 : 0)
         if !layout.viewNames.isEmpty {
@@ -83,8 +85,8 @@ struct PanesView: ModelLocalizing {
                 .render(note: namedViewNote, layout, on: &buffer)
             if layout.rect(of: .history) != nil { legendRoom = room }
         }
-        if let table, model.preferences.showsHints {
-            LegendView(of: table, drawn: symbols, model)
+        if let picture, model.preferences.showsHints {
+            LegendView(of: picture, drawn: symbols, model)
                 .render(layout, room: legendRoom, on: &buffer)
         }
         if layout.status == layout.top { renderPageHeadline(on: &buffer) }
@@ -123,7 +125,7 @@ struct PanesView: ModelLocalizing {
     ) -> DrawnMarks {
         let inside = layout.inside(slot)
         switch slot.pane {
-        case .nodes, .log: return table?.render(on: &buffer) ?? DrawnMarks()
+        case .nodes, .log: return picture?.render(on: &buffer) ?? DrawnMarks()
         case .time: return TimelineView(model, in: status.leaving(inside)).render(on: &buffer)
         case .messages where model.selection.side.lacksData(in: model.world),
             .snapshots where SideView.snapshots.lacksData(in: model.world):

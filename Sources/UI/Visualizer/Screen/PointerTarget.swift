@@ -1,6 +1,5 @@
 import Debugger
 import Narrators
-import NodeTable
 import PictureParts
 import RaftSim
 import SideViews
@@ -59,7 +58,7 @@ extension RootView {
         -> PointerTarget?
     {
         switch pane {
-        case .nodes: return table?.target(at: point).map(PointerTarget.cluster)
+        case .nodes: return picture?.target(at: point).map(PointerTarget.cluster)
         case .time:
             let area: Rect = StatusLine(model.pictured, layout).leaving(inside)
             return TimelineView(model, in: area).target(at: point)
@@ -78,23 +77,23 @@ extension RootView {
         }
     }
 
-    private var table: NodeTableView? { model.layout.flatMap { NodeTableView(model.pictured, $0) } }
+    private var picture: (any Picture)? { model.layout.flatMap(model.pictured.picture) }
 
     private var history: HistoryView { HistoryView(model, model.layout) }
 
     /// The position of the terminal's cursor: in the prompt if one is open, otherwise on the
     /// selection in the focused pane.
-    /// - Parameter drawn: this frame's node table, which saves building it again.
-    package func cursor(in rect: Rect, drawn: NodeTableView? = nil) -> Point? {
+    /// - Parameter drawn: this frame's picture, which saves building it again.
+    package func cursor(in rect: Rect, drawn: (any Picture)? = nil) -> Point? {
         if model.input.prompt != nil {
             return BottomLine(model: model).cursor(in: rect.row(rect.height - 1))
         }
         guard model.input.overlay == nil else { return nil }
         let isInTable = model.selection.focus == .log || model.selectedNode != nil
         switch model.selection.focus {
-        case .nodes, .log: return isInTable ? (drawn ?? table)?.cursor : nil
+        case .nodes, .log: return isInTable ? (drawn ?? picture)?.cursor : nil
         case .messages where model.selection.message != nil:
-            if let point = (drawn ?? table)?.cursor { return point }
+            if let point = (drawn ?? picture)?.cursor { return point }
         default: break
         }
         return selection(in: model.selection.focus)
@@ -104,7 +103,7 @@ extension RootView {
     /// is not visible.
     var menuSubject: Point? {
         model.messageInFocus == nil || !model.isAmongMessages
-            ? table?.point(of: model.target) : selection(in: .messages)
+            ? picture?.point(of: model.target) : selection(in: .messages)
     }
 
     private func selection(in pane: PaneName) -> Point? {

@@ -1,5 +1,5 @@
 import Narrators
-import NodeTable
+import PictureParts
 import RaftSim
 import TerminalUI
 
@@ -16,11 +16,11 @@ package struct RootView: View {
     }
 
     /// Draws the screen, reusing the panes of the previous frame that have not changed.
-    /// - Returns: the node table that it has drawn, if any.
+    /// - Returns: the picture of the nodes that it has drawn, if any.
     @discardableResult
     package func render(
         in rect: Rect, on buffer: inout ScreenBuffer, keeping panes: inout PaneCache
-    ) -> NodeTableView? {
+    ) -> (any Picture)? {
         guard let layout = model.layout else {
             renderTooSmall(in: rect, on: &buffer)
             return nil
@@ -43,7 +43,7 @@ package struct RootView: View {
         for mode in model.input.modes.visible { mode.render(model, in: rect, on: &buffer) }
         BottomLine(model: model, isOpening: opening?.offersKeys == true)
             .render(in: rect.row(rect.height - 1), on: &buffer)
-        return view.table
+        return view.picture
     }
 
     private func renderTooSmall(in rect: Rect, on buffer: inout ScreenBuffer) {

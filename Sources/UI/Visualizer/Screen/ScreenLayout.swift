@@ -1,3 +1,4 @@
+import NodeRing
 import NodeTable
 import RaftSim
 import TerminalUI
@@ -50,6 +51,8 @@ package struct ScreenLayout: Sendable {
     package private(set) var slots: [Slot] = []
     let metrics: NodeTableMetrics
     let parts: NodeTableView.Parts
+    /// Nil if the nodes are drawn as rows.
+    private(set) var ring: RingPlan?
 
     /// Thresholds in rows.
     private enum Heights {
@@ -93,6 +96,10 @@ package struct ScreenLayout: Sendable {
             needs)
         metrics = plan.metrics
         let isTall: Bool = screen.height >= RowPlan.tallScreen
+        if needs.wantsRing, let ring = RingLayout(in: body, hasStatus: !hasClockRow, needs) {
+            place(ring, needs)
+            return
+        }
         if !needs.isTableFocused, needs.isZoomed || hasTabs {
             divider = body.withinMargins.prefix(rows: hasClockRow ? 0 : 1)
             place(needs.focus, in: body.withinMargins.below(divider), isTall: isTall, needs)
@@ -142,6 +149,21 @@ package struct ScreenLayout: Sendable {
     /// A pane's rectangle without its title.
     package func inside(_ slot: Slot) -> Rect {
         slot.title == .absent ? slot.rect : slot.rect.dropFirst(rows: 1)
+    }
+
+    /// The parts of the screen that the picture of the nodes is drawn in.
+    var pictureAreas: [Rect] {
+        ring.map { [$0.ring, $0.logs, $0.footnote] } ?? table.map { [$0] } ?? []
+    }
+
+    private mutating func place(_ layout: RingLayout, _ needs: ScreenNeeds) {
+        ring = layout.plan
+        slots = [Slot(pane: .nodes, rect: layout.area, title: .absent)]
+        divider = layout.briefLegend
+        legend = layout.legend
+        if !layout.status.isEmpty { status = layout.status }
+        guard let (pane, rect) = layout.pane else { return }
+        slots.append(Slot(pane: pane, rect: rect, title: pane == .time ? .absent : .rule))
     }
 
     // MARK: Below the table

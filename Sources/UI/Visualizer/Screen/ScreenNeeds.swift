@@ -33,6 +33,9 @@ struct ScreenNeeds {
     /// The size that the side view's diagram needs, whether or not that view is shown.
     var sideDiagram: Size?
 
+    /// Whether the nodes are to be a ring, if that leaves room for the rest.
+    var wantsRing = false
+
     var isTableFocused: Bool { focus == .nodes || focus == .log }
 
     /// Whether the page's focus has opened the side view.
@@ -74,6 +77,7 @@ extension ScreenNeeds {
         hasEvents = model.history.tipMoves > 0
         isFigure = model.preferences.isFigure
         wantsTimeline = page?.shows(.timeline) ?? (isFigure || isTour ? false : nil)
+        wantsRing = model.wantsRing
         sideDiagram = model.selection.side.diagramSize(in: model.world)
     }
 }

@@ -94,7 +94,7 @@ struct HelpView: ScrollingPage, ModelLocalizing {
         guard filter.isEmpty, let layout = model.layout else { return [] }
         let panes = PanesView(model: model, layout: layout)
         let (shown, glyphs) = (panes.symbols, model.glyphs)
-        let legend = panes.table?.legend(of: shown) ?? Legend(symbols: shown, l10n)
+        let legend = panes.picture?.legend(of: shown) ?? Legend(symbols: shown, l10n)
         let indent = 8
         let lines = LegendSymbol.allCases.filter(shown.contains).flatMap { symbol in
             let meaning = symbol.meanings(l10n)[0]

@@ -15,7 +15,8 @@ struct KeyBar {
     /// All keys of free play in the order in which they get their places. `command` stands for a
     /// caption.
     private static let priority: [Action] = [
-        .playOrPause, .stepForward, .help, .propose, .fault, .partition, .why, .stepBack, .tick,
+        .playOrPause, .stepForward, .help, .propose, .fault, .partition, .why, .picture, .stepBack,
+        .tick,
         .quit, .faster, .menu, .command, .whatIf, .visitedBack,
     ]
     /// In a narrower row, the keys don't name their nodes, and healing takes the partition's place.
@@ -64,7 +65,9 @@ struct KeyBar {
         let kept: Int = mainKeys.reduce(0) { $0 + $1.width }
         let repairs: Int = isRoomy ? Self.repairColumns.roomy : Self.repairColumns.narrow
         var room: Int = columns - kept - repairs
-        for action in Self.priority {
+        // Whoever has a font without braille must find the way back to the rows.
+        let first: [Action] = model.wantsRing ? [.picture] : []
+        for action in (first + Self.priority).uniqued() {
             let isHeal: Bool = healsInPlace && action == .partition
             guard let hint = hint(for: isHeal ? .healAll : action, model) else { continue }
             if Self.staying.contains(action), hint.width <= room {
@@ -116,6 +119,7 @@ struct KeyBar {
     private func hint(for action: Action, _ model: Model) -> KeyHint? {
         switch action {
         case .faster: KeyHint.speed(in: model)
+        case .picture where model.reasonAgainstRing != nil: nil
         case .command: KeyHint.caption(in: model)
         default: KeyHint(action, namesNode: isRoomy, in: model)
         }

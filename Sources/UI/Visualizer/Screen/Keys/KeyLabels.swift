@@ -41,6 +41,7 @@ struct KeyLabels: ModelLocalizing {
             return model.stepBeforeAnswer.map { say("status.backToStep", ["step": $0]) }
                 ?? model.wayOut
                 ?? say(model.lessonState.tour == nil ? "status.backToCluster" : "status.leaveTour")
+        case .picture where model.selection.picture == .ring: return say("ring.toRows")
         case .nextStop: return nextStop
         case .present: return say("status.endOfPresenting")
         default: return ActionFormatter(l10n).hint(action)

@@ -1,19 +1,20 @@
 import Narrators
-import PictureParts
 import RaftSim
 import Scenes
 import TerminalUI
 
-/// The colors of a node's card. Leaders and candidates are light, so that they stand out among the
-/// gray followers and the deep colors of the entries. A node that has violated an invariant is red.
-struct CardLook {
-    let ground: Ink
+/// The colors of a node's card or disc. Leaders and candidates are light, so that they stand out
+/// among the gray followers and the entries. A node that has violated an invariant is red.
+package struct NodeLook {
+    package let ground: Ink
     /// The gray plate that text of any color can be on; nil if the card has a color of its own.
-    let plate: StyleRole?
+    package let plate: StyleRole?
     private let isGray: Bool
     private let isReceded: Bool
 
-    init(of node: SceneNode, in scene: Scene, hasTints: Bool) {
+    package init(
+        of node: SceneNode, in scene: Scene, hasTints: Bool, followerFill: Modifiers = .pale
+    ) {
         isReceded = node.emphasis == .nothing
         isGray = node.isGray
         if node.failure != nil {
@@ -27,25 +28,25 @@ struct CardLook {
             ground = Ink(style, fill == .deep && !hasTints ? .pale : fill)
             plate = nil
         } else {
-            ground = Ink(.roleFollower, .pale)
-            plate = .roleFollower
+            ground = Ink(.roleFollower, followerFill)
+            plate = followerFill == .pale ? .roleFollower : nil
         }
     }
 
-    var timer: Ink {
+    package var timer: Ink {
         if isGray { return .line }
         guard plate == nil else { return Ink(.timerLow) }
         return Ink(ground.style, ground.modifiers.fill == .deep ? .bright : .deep)
     }
 
     /// The ink of text on the card that would like to have another one.
-    func ink(_ wanted: Ink) -> Ink {
+    package func ink(_ wanted: Ink) -> Ink {
         if plate == nil { return ground }
         return isGray ? .gray : wanted
     }
 
     /// The one word that says why a crashed node is gray keeps its color.
-    func role(_ style: StyleRole) -> Ink {
+    package func role(_ style: StyleRole) -> Ink {
         if plate == nil { return ground.bold }
         if style == .roleDown, !isReceded { return Ink(.roleDown) }
         return ink(style == .text ? .soft : Ink(style))

@@ -1,0 +1,91 @@
+import Narrators
+import PictureParts
+import RaftSim
+import Scenes
+import TerminalUI
+
+/// Draws a node as a disc in its role's color, with its election timer as an arc around it.
+struct NodeDisc: Localizing {
+    private let node: SceneNode
+    private let scene: Scene
+    private let cell: Point
+    private let size: SeatSize
+    private let look: NodeLook
+
+    var l10n: Localizer { scene.l10n }
+
+    init(_ node: SceneNode, in scene: Scene, _ seating: Seating) {
+        self.node = node
+        self.scene = scene
+        cell = seating.cell(of: node.id)
+        size = seating.size
+        // Without an edge, a disc needs more contrast than a card does.
+        look = NodeLook(of: node, in: scene, hasTints: true, followerFill: .deep)
+    }
+
+    var disc: Disc { node.status.role == .leader ? size.leadersDisc : size.disc }
+
+    /// All timers have one scale, so the shortest runs out first.
+    /// - Returns: whether the node has one.
+    func addTimer(to dots: inout DotLayer) -> Bool {
+        guard let timer = node.timer, timer.isElection, !timer.isWaiting else { return false }
+        // A split vote shows in the colors.
+        let usual: StyleRole = scene.styleOfCandidate(backedBy: node) ?? .timerLow
+        let style: StyleRole = node.isGray || node.isFrozen ? .border : usual
+        for step in size.arc.prefix(timer.length(among: size.arc.count)) {
+            for offset in step { dots.add(Vector(cell) + offset, style) }
+        }
+        return true
+    }
+
+    func draw(on canvas: inout Canvas) {
+        for piece in disc.pieces {
+            let edge: Ink = piece.isInverted ? look.ground.edge.with(.reversed) : look.ground.edge
+            let ink: Ink = piece.symbol == " " ? look.ground : edge
+            canvas.put(piece.symbol, at: cell.x + piece.offset.x, cell.y + piece.offset.y, ink)
+        }
+        let lines: [Phrase] = size.hasWords ? [name] + role + [term] : [name]
+        for (row, line) in zip((-lines.count / 2)..., lines) {
+            let width: Int = line.width(scene.glyphs)
+            let area = Rect(x: cell.x - width / 2, y: cell.y + row, width: width, height: 1)
+            canvas.put(line, area.x, area.y)
+            if let plate = look.plate { canvas.overlay(area, style: plate) }
+        }
+    }
+
+    private var name: Phrase {
+        let ink: Ink = look.ink(.text).bold
+        let name: String = TextMetrics.truncated(
+            l10n.name(node.id), columns: size.disc.width(ofRow: size.hasWords ? 1 : 0) - 2,
+            glyphs: scene.glyphs)
+        guard scene.cursor.row == node.id else { return Phrase(name, ink) }
+        return Phrase(String(scene.glyphs.now), ink) + Phrase(name, ink.with(.underlined))
+    }
+
+    /// A leader's disc has a line to spare, for "stale". The caption says if a node is frozen.
+    private var role: [Phrase] {
+        let forms: [String] = node.isFrozen ? node.role.frozenRole : node.role.forms
+        let ink: Ink = look.role(node.isFrozen ? .text : node.role.style)
+        let room: Int = size.disc.width(ofRow: 0) - 2
+        guard node.status.role == .leader else {
+            let text: String = TextMetrics.fitting(forms, columns: room, glyphs: scene.glyphs)
+            return [
+                Phrase(
+                    text,
+                    node.leadsOrCampaigns ? ink : Ink(ink.style, ink.modifiers.subtracting(.bold)))
+            ]
+        }
+        return TextMetrics.wrap(forms[0], columns: room, glyphs: scene.glyphs).suffix(2).map {
+            Phrase($0, ink)
+        }
+    }
+
+    private var term: Phrase {
+        let number: String = node.values[.term]?.text(l10n) ?? ""
+        let forms: [String] = [say("status.term", ["term": number]), "t\(number)"]
+        let ink: Ink = look.ink(.text)
+        return Phrase(
+            forms.fitting(disc.width(ofRow: 1), scene.glyphs) ?? "",
+            node.changedFields.contains(.term) ? ink.bold : ink)
+    }
+}

@@ -1,0 +1,129 @@
+import Narrators
+import PictureParts
+import RaftSim
+import Scenes
+import TerminalUI
+
+/// Chooses the few words beside a node: its trouble, its tally, its vote, its snapshot or its
+/// client.
+struct SeatCaption: Localizing {
+    private struct Line {
+        /// The longest first.
+        let forms: [Phrase]
+        /// Whether it goes first if the slot has too few rows.
+        var isMinor = false
+    }
+
+    let scene: Scene
+    let node: SceneNode
+    /// The size of its slot.
+    let size: Size
+    /// Whether the node's disc says its role.
+    let isRoleShown: Bool
+    /// The others on its side of a partition, if fences stand between them; otherwise empty.
+    let partners: NodeSet
+
+    var l10n: Localizer { scene.l10n }
+
+    var lines: [Phrase] {
+        let news: [Line] = failure + role + tally + snapshot + vote
+        var shown: [Line] = (news + side + request + remarks + waitingTimer).filter {
+            $0.forms.fitting(size.width, scene.glyphs) != nil
+        }
+        while shown.count > size.height, let minor = shown.lastIndex(where: \.isMinor) {
+            shown.remove(at: minor)
+        }
+        return shown.prefix(size.height).compactMap { $0.forms.fitting(size.width, scene.glyphs) }
+    }
+
+    private func line(_ forms: [String], _ ink: Ink, isMinor: Bool = false) -> Line {
+        Line(forms: forms.phrases(ink), isMinor: isMinor)
+    }
+
+    /// Two lines. In a slot of one row they are joined, or else the first stands alone.
+    private func pair(_ first: [Phrase], _ second: [Phrase]) -> [Line] {
+        guard size.height == 1 else { return [Line(forms: first), Line(forms: second)] }
+        let joined: [Phrase] = first.flatMap { start in
+            second.map { start + Phrase(" ", .text) + $0 } + [start]
+        }
+        return [Line(forms: joined + first)]
+    }
+
+    private var failure: [Line] {
+        node.failure == nil ? [] : [line(forms("card.violated"), Ink(.noticeError, .bold))]
+    }
+
+    /// The list of logs names every role, so this only helps the eye.
+    private var role: [Line] {
+        if node.isFrozen { return [line(forms("nodes.frozen"), .soft, isMinor: size.height == 1)] }
+        guard !isRoleShown, node.status.role == .leader || !node.status.isUp else { return [] }
+        let ink = Ink(node.role.style, node.status.isUp ? .bold : [])
+        return [line(node.role.forms, ink, isMinor: true)]
+    }
+
+    // MARK: Elections and commits
+
+    private var tally: [Line] {
+        let own: Campaign? = scene.tabledCampaigns.last { $0.candidate == node.id }
+        if let own, own.outcome == .running || own.outcome == .won && node.leadsOrCampaigns {
+            let color = Ink(scene.roleFill(of: node)?.style ?? own.style)
+            return lines(of: scene.tally(of: own), color)
+        }
+        guard scene.leaders.contains(node.id), let tally = scene.tally(ofLeader: node.id) else {
+            return []
+        }
+        return lines(of: tally, Ink(.roleLeader))
+    }
+
+    private func lines(of tally: SceneTally, _ color: Ink) -> [Line] {
+        let marks = TallyMarks(tally, color: color, scene.glyphs)
+        let subject: Line = line(tally.subjectForms(l10n), color.bold, isMinor: true)
+        let verdict: [String] = tally.verdictForms(l10n)
+        if size.height > 2, let shortest = verdict.last,
+            verdict.fitting(size.width, scene.glyphs) == nil
+        {
+            let parts = TextMetrics.wrap(shortest, columns: size.width, glyphs: scene.glyphs)
+            return [subject, Line(forms: marks.forms)] + parts.map { line([$0], marks.verdictInk) }
+        }
+        return [subject] + pair(marks.forms, verdict.phrases(marks.verdictInk))
+    }
+
+    /// A vote matters while its candidate runs, or on a page that is about votes.
+    private var vote: [Line] {
+        guard node.status.role == .follower, let text = node.voteText(l10n) else { return [] }
+        if let style = scene.styleOfCandidate(backedBy: node) { return [line([text], Ink(style))] }
+        return scene.isFocused ? [line([text], node.isGray ? .gray : .soft)] : []
+    }
+
+    /// With manual timeouts, a timer that has run out waits for the user.
+    private var waitingTimer: [Line] {
+        guard node.timer?.isWaiting == true else { return [] }
+        return [line(forms("manual.ranOut", ["key": l10n.key(.campaign)]), .soft)]
+    }
+
+    // MARK: Snapshots, partitions and clients
+
+    private var snapshot: [Line] {
+        guard let progress = node.snapshotInNews else { return [] }
+        let words = SnapshotWords(progress, l10n)
+        let ink: Ink = words.ink.bold
+        guard !progress.attempt.hasReplacedLog else { return [line(words.titles, ink)] }
+        // In a single row, the boxes matter more than the snapshot's range.
+        let named: [String] = size.height > 1 || progress.isInterrupted ? words.titles : []
+        return pair(
+            (named + forms("snapshot.label.unnamed")).phrases(ink), words.bars(scene.glyphs))
+    }
+
+    private var side: [Line] {
+        guard !partners.isEmpty else { return [] }
+        let names: String = l10n.names(partners, most: 2)
+        return [line(forms("ring.partners", ["nodes": names]), Ink(.linkCut))]
+    }
+
+    private var request: [Line] {
+        node.request.map { [Line(forms: RequestNote($0, at: node, l10n).forms)] } ?? []
+    }
+
+    /// A page's captions refer to these.
+    private var remarks: [Line] { node.remarks.map { line($0, .text) } }
+}

@@ -1,0 +1,95 @@
+import Narrators
+import RaftSim
+
+/// What one direction of a link says.
+package struct Passage {
+    package let sender: NodeID
+    package let packet: Packet
+}
+
+/// The messages and cuts for a picture that has a link between any two nodes.
+package struct RingTraffic {
+    package struct Link: Hashable {
+        package let from: NodeID
+        package let to: NodeID
+    }
+
+    /// The most important first, and at most one for each direction of a link.
+    package private(set) var passages: [Passage] = []
+    /// The node whose messages are the only ones shown on its side, because it has too many rivals.
+    package private(set) var onlySpeaker: NodeID?
+    /// The forms of the name of the call, if all labeled packets belong to one.
+    package private(set) var callNames: [String] = []
+    /// The cut links between nodes of one side.
+    package private(set) var cuts: [Link] = []
+    /// The links between two sides on which a message was lost a moment ago.
+    package private(set) var lossesAtWalls: [Link] = []
+
+    /// With this many candidates on a side, all their messages would be a swarm.
+    private static let tooManyCandidates = 3
+
+    init(of scene: Scene) {
+        guard let traffic = scene.traffic else { return }
+        let everyone = NodeSet(first: scene.nodes.count)
+        let builder = ConversationBuilder(scene: scene, traffic: traffic, shown: everyone)
+        var hubs = NodeSet(traffic.inFlight.map { $0.flight.ends.hub }).intersection(everyone)
+            .union(NodeSet(everyone.filter { scene[$0].leadsOrCampaigns }))
+        for side in scene.connectedGroups {
+            let candidates: Int = side.count {
+                scene[$0].leadsOrCampaigns && scene[$0].status.role != .leader
+            }
+            guard candidates >= Self.tooManyCandidates, let speaker = builder.speaker(among: side)
+            else { continue }
+            hubs = hubs.subtracting(side).union([speaker])
+            onlySpeaker = speaker
+        }
+        let conversations: [Conversation] = hubs.map {
+            builder.conversation(of: $0, among: everyone)
+        }
+        passages = Self.passages(in: conversations)
+        let names: [[String]] = conversations.map { $0.callNames(namesRoutine: false) }
+        if case let named = names.filter({ !$0.isEmpty }), named.count == 1 { callNames = named[0] }
+        noteCuts(in: scene, traffic)
+    }
+
+    private static func passages(in conversations: [Conversation]) -> [Passage] {
+        var all: [Passage] = []
+        for conversation in conversations {
+            for link in conversation.links {
+                if let packet = link.outbound {
+                    all.append(Passage(sender: conversation.speaker, packet: packet))
+                }
+                if let packet = link.inbound {
+                    all.append(Passage(sender: link.peer, packet: packet))
+                }
+            }
+        }
+        // One candidate's request and its answer to a rival share a direction.
+        var seen: Set<Link> = []
+        return all.sorted { rank(of: $0.packet) > rank(of: $1.packet) }.filter {
+            seen.insert(Link(from: $0.sender, to: $0.packet.receiver)).inserted
+        }
+    }
+
+    private static func rank(of packet: Packet) -> (Int, Int, Packet.Meaning, Int) {
+        (packet.isSelected ? 1 : 0, packet.hasWords ? 1 : 0, packet.meaning, -packet.number)
+    }
+
+    private mutating func noteCuts(in scene: Scene, _ traffic: SceneMessages) {
+        let network: Network = scene.cluster.world.network
+        for side in scene.connectedGroups {
+            for from in side {
+                let targets: [NodeID] = side.filter { network[from, $0].isCut }
+                cuts += targets.map { Link(from: from, to: $0) }
+            }
+        }
+        lossesAtWalls = traffic.lostAtCuts.map { Link(from: $0.from, to: $0.to) }.uniqued().filter {
+            link in
+            !scene.connectedGroups.contains { $0.contains(link.from) && $0.contains(link.to) }
+        }
+    }
+}
+
+extension Scene {
+    package var ringTraffic: RingTraffic { RingTraffic(of: self) }
+}

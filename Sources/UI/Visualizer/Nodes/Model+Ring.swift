@@ -1,0 +1,38 @@
+import Debugger
+import Narrators
+import NodeRing
+import RaftSim
+import TerminalUI
+
+extension Model {
+    /// What a page can ask for, and a caption can refer to, that has no room beside a disc.
+    private static let fieldsOfRows: Set<PageFocus.Field> = [.progress, .values, .config]
+
+    /// Why this cluster can't be drawn as a ring on this screen, whatever pane is open.
+    var reasonAgainstRing: String? {
+        guard case .simulated = world.source else { return l10n.say("ring.notSimulated") }
+        guard let least = RingPlan.leastWindow(nodes: world.nodes.count) else {
+            return l10n.say("ring.tooManyNodes")
+        }
+        if glyphs != .unicode { return l10n.say("ring.noUnicode") }
+        if !hasTints { return l10n.say("ring.fewColors") }
+        if preferences.layout == .onePane { return l10n.say("ring.onePane") }
+        if focusedPage?.focus.fields.isDisjoint(with: Self.fieldsOfRows) == false {
+            return l10n.say("ring.pageNeedsRows")
+        }
+        let fits: Bool = size.width >= least.width && size.height >= least.height
+        return fits ? nil : l10n.say("ring.tooSmall", ["size": least])
+    }
+
+    /// Whether the ring is drawn if the open pane leaves it room. Only the rows have ballots.
+    var wantsRing: Bool {
+        selection.picture == .ring && selectedCampaign == nil && reasonAgainstRing == nil
+    }
+
+    mutating func switchPicture() {
+        selection.picture = selection.picture == .ring ? .rows : .ring
+        if selection.picture == .ring, layout?.ring == nil {
+            input.notice = Notice(l10n.say("ring.behindPane"))
+        }
+    }
+}

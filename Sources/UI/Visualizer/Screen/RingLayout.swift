@@ -1,0 +1,76 @@
+import NodeRing
+import TerminalUI
+
+/// The places of the ring and of what stands beside it. There is no History or timeline unless the
+/// user asks for one, because the empty room is what makes the ring easy to read.
+///
+///     ring    logs
+///             the open pane, or the full legend
+///             brief legend
+///             status
+struct RingLayout {
+    let plan: RingPlan
+    /// The ring and the logs, with the column between them and the rows below the logs.
+    let area: Rect
+    let pane: (name: PaneName, rect: Rect)?
+    let legend: Rect
+    let briefLegend: Rect
+    /// Empty if the status line has a row elsewhere.
+    let status: Rect
+
+    /// A title, and enough lines to be worth reading.
+    private static let leastPaneRows = 9
+    private static let fullLegendRows = 6
+    /// The columns for sentences, and for a table of messages or requests.
+    private static let leastPaneColumns = (text: 46, table: 70)
+    /// A figure's ring is about as high as it is wide.
+    private static let figureRows = 27
+
+    /// - Returns: nil if the pane doesn't fit beside the ring, or a caption leaves it no room.
+    init?(in body: Rect, hasStatus: Bool, _ needs: ScreenNeeds) {
+        let name: PaneName? = Self.openPane(needs)
+        guard !needs.isZoomed || needs.focus == .nodes else { return nil }
+        // A figure has rows to spare, so its pane is below the ring.
+        let isBelow: Bool = needs.isFigure
+        let rows: Int = isBelow ? max(Self.figureRows, 3 * needs.nodes + 5) : body.height
+        area = body.prefix(rows: rows)
+        let hasPaneBeside: Bool = name != nil && !isBelow
+        let extra: Int =
+            hasPaneBeside ? Self.leastPaneRows : needs.hasFullLegend ? Self.fullLegendRows : 0
+        let footer: Int = (hasStatus ? 1 : 0) + (extra == 0 ? 1 : 0)
+        let inside: Rect = area.withinMargins.inset(columns: 1)
+        guard
+            let plan = RingPlan(
+                nodes: needs.nodes, in: inside, hasFootnote: needs.hasFootnote, footer: footer,
+                pane: extra)
+        else {
+            return nil
+        }
+        self.plan = plan
+        // Panes and the status line leave a blank column on each side by themselves.
+        let column = Rect(
+            x: plan.logs.x - 1, y: plan.belowLogs.y, width: plan.logs.width + 2,
+            height: plan.belowLogs.height + footer)
+        let free: Rect = column.dropLast(rows: footer)
+        if let name, hasPaneBeside, free.width < Self.leastColumns(of: name, needs) { return nil }
+        let paneArea: Rect = isBelow ? body.withinMargins.below(area) : free
+        pane = name.map { ($0, paneArea) }
+        legend = free.suffix(rows: extra == Self.fullLegendRows ? free.height - 1 : 0)
+        briefLegend = column.below(free).prefix(rows: extra == 0 ? 1 : 0)
+        status = column.suffix(rows: hasStatus ? 1 : 0)
+    }
+
+    /// A card, a filter and the list of actions take the place of History.
+    private static func openPane(_ needs: ScreenNeeds) -> PaneName? {
+        guard needs.isTableFocused else { return needs.focus }
+        return needs.isHistoryReplaced && !needs.isZoomed ? .history : nil
+    }
+
+    private static func leastColumns(of pane: PaneName, _ needs: ScreenNeeds) -> Int {
+        switch pane {
+        case .nodes, .log, .history, .why, .invariants, .time: leastPaneColumns.text
+        case .snapshots: leastPaneColumns.table
+        case .messages: max(leastPaneColumns.table, needs.sideDiagram?.width ?? 0)
+        }
+    }
+}

@@ -1,0 +1,177 @@
+import RaftSim
+import Scenes
+import TerminalUI
+import TestSupport
+import Testing
+
+@testable import NodeRing
+@testable import Visualizer
+
+@Suite("The ring on the screen")
+struct RingTests {
+    private static let large = Size(width: 120, height: 36)
+    private static let small = Size(width: 80, height: 23)
+    private static let write = "campaign n1\nrun 100ms\npropose n1 put x 1\nrun 4ms"
+
+    private func rows(_ script: String = write, nodes: Int = 5, size: Size = large) -> Model {
+        var model: Model = modelAfter(
+            "cluster nodes=\(nodes) seed=1\n\(script)", size: size, layout: .rows, isRecorded: true)
+        model.preferences.hasTints = true
+        model.clearNotice()
+        return model
+    }
+
+    private func ring(_ script: String = write, nodes: Int = 5, size: Size = large) -> Model {
+        var model: Model = rows(script, nodes: nodes, size: size)
+        press("Z", on: &model)
+        return model
+    }
+
+    private func seats(in model: Model) throws -> [Point?] {
+        try model.world.nodes.map(\.id).map(model.ring.point)
+    }
+
+    @Test("Z switches the picture, and keeps the moment and the selection", arguments: ["", " "])
+    func switching(start: String) throws {
+        var model: Model = rows()
+        model.selectedNode = NodeID(3)
+        press(start, on: &model)
+        let (place, before) = (model.history.place, screen(of: model).text)
+        #expect(before.contains("Z ring"))
+        press("Z", on: &model)
+        #expect(model.layout?.ring != nil && screen(of: model).text.contains("Z rows"))
+        #expect(model.history.place == place && model.selectedNode == NodeID(3))
+        #expect(model.playback.isPlaying == !start.isEmpty)
+        press("Z", on: &model)
+        #expect(screen(of: model).text == before)
+    }
+
+    @Test("where there is no ring, Z says why, and the key bar doesn't offer it")
+    func reasons() {
+        var (ascii, pale) = (rows(), rows())
+        ascii.glyphs = .ascii
+        pale.preferences.hasTints = false
+        let cases: [(Model, String)] = [
+            (rows(nodes: 10), "at most nine nodes"),
+            (rows(nodes: 6, size: Size(width: 119, height: 36)), "120x36"),
+            (rows(size: Size(width: 80, height: 22)), "80x23"),
+            (ascii, "Unicode"), (pale, "256 colors"),
+        ]
+        for (var model, reason) in cases {
+            #expect(!screen(of: model).text.contains("Z ring"))
+            press("Z", on: &model)
+            #expect(model.layout?.ring == nil && screen(of: model).text.contains(reason))
+        }
+    }
+
+    @Test("a window that shrinks shows the rows until it grows again")
+    func resizing() {
+        var model: Model = ring()
+        model.size = Size(width: 70, height: 20)
+        #expect(model.layout?.ring == nil)
+        model.size = Self.small
+        #expect(model.layout?.ring != nil)
+    }
+
+    @Test("a pane beside the ring moves no disc and no log")
+    func paneBeside() throws {
+        var model: Model = ring()
+        let (before, logs) = (try seats(in: model), try model.ring.logs.area)
+        press("w", on: &model)
+        #expect(model.layout?.rect(of: .why) != nil)
+        #expect(try seats(in: model) == before && model.ring.logs.area == logs)
+    }
+
+    @Test("a pane without room shows the rows while it is open", arguments: ["w", "r"])
+    func paneInstead(key: String) {
+        var model: Model = ring(size: Self.small)
+        press(key, on: &model)
+        #expect(model.layout?.ring == nil)
+        press("⎋", on: &model)
+        #expect(model.layout?.ring != nil)
+    }
+
+    @Test("no partition or crash changes a seat")
+    func fixedSeats() throws {
+        let calm: [Point?] = try seats(in: ring())
+        #expect(try seats(in: ring(Self.write + "\npartition n1 n3\ncrash n2\nrun 1s")) == calm)
+    }
+
+    @Test("a click selects a disc or a message")
+    func clicking() throws {
+        var model: Model = ring()
+        let pill: PlacedPill = try #require(model.ring.pills.first)
+        #expect(
+            RootView(model).target(at: pill.area.origin)
+                == .cluster(.message(pill.pill.packet.number)))
+        model.handle(.mouse(MouseEvent(.click, at: try #require(model.ring.point(of: NodeID(4))))))
+        #expect(model.selectedNode == NodeID(4))
+    }
+
+    @Test("a one-way cut is marked at the node that can't send")
+    func oneWayCut() throws {
+        let model: Model = ring("campaign n1\nrun 100ms\ncut n3 -> n1")
+        let (seating, label) = (try model.ring.seating, try #require(point(of: "to n1", in: model)))
+        let nearest: NodeID? = seating.nodes.min {
+            (seating.center(of: $0) - Vector(label)).length
+                < (seating.center(of: $1) - Vector(label)).length
+        }
+        #expect(nearest == NodeID(3))
+    }
+
+    @Test("among three candidates, only one has messages, and the picture says whose")
+    func manyCandidates() throws {
+        let model: Model = ring("campaign n1\ncampaign n2\ncampaign n3\nrun 4ms")
+        let speaker: NodeID = try #require(model.ring.traffic.onlySpeaker)
+        #expect(try Set(model.ring.pills.map(\.passage.sender)) == [speaker])
+        #expect(screen(of: model).text.contains("\(speaker)'s messages only"))
+    }
+
+    @Test(
+        "while it plays, a message moves only forward, and keeps its words",
+        arguments: [small, large])
+    func gliding(size: Size) throws {
+        var model: Model = ring("campaign n1\nrun 100ms\npropose n1 put x 1", size: size)
+        var last: [Int: PlacedPill] = [:]
+        for _ in 0..<100 {
+            model.perform("run 0.2ms")
+            var moving: Model = model
+            moving.selectedNode = NodeID(1)
+            moving.playback.isPlaying = true
+            moving.playback.commentary = .state
+            for placed in try moving.ring.pills {
+                guard let before = last.updateValue(placed, forKey: placed.pill.packet.number)
+                else {
+                    continue
+                }
+                #expect(placed.distance >= before.distance - 2, "\(screen(of: moving).text)")
+                // On a short link, a reply becomes an arrowhead while it passes a request.
+                let mayShrink: Bool = size == Self.small && placed.passage.sender != NodeID(1)
+                #expect(mayShrink || placed.pill.label == before.pill.label)
+            }
+        }
+        #expect(last.count >= 8)
+    }
+
+    @Test("a caption remembers the picture that was on the screen")
+    func caption() {
+        var covered: Model = ring(size: Self.small)
+        press("w", on: &covered)
+        #expect(ShownView(of: ring())?.picture == .ring)
+        #expect(ShownView(of: covered)?.picture != .ring)
+    }
+
+    @Test("a page about values that only the rows have gets the rows, and keeps its footnote")
+    func pages() throws {
+        func page(about field: String) throws -> Model {
+            let lines = "cluster nodes=3\nlook ring\n\(Self.write)\nfocus \(field)\nsay One\nwait"
+            var model: Model = try modelPresenting("raftarium 1\n\(lines)\n")
+            model.preferences.hasTints = true
+            press("⇟⇟", on: &model)
+            return model
+        }
+        let (client, values) = (try page(about: "client"), try page(about: "values"))
+        #expect(client.layout?.ring != nil && values.layout?.ring == nil)
+        #expect(try screen(of: client).text.contains(client.ring.scene.footnote[0]))
+    }
+}
