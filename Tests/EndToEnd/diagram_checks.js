@@ -75,15 +75,18 @@ function* missingParts({ nodes, columns, wires, campaigns, wall, footnote }) {
     wall, footnote, ...campaigns.map(({ tally }) => tally),
     ...columns.flatMap((column) => column.configuration ?? []),
   ];
-  for (const forms of [...texts.map((text) => [text]), ...wires.map(({ labels }) => labels)]) {
+  // A phone that is short of room draws the messages without their words.
+  const named = stage.diagram.isFlat ? [] : wires;
+  for (const forms of [...texts.map((text) => [text]), ...named.map(({ labels }) => labels)]) {
     if (!forms.some((form) => hasText('#drawing', form))) yield `"${forms[0]}" is missing`;
   }
 }
 
-// On a phone, the frames open on the first emphasized node and the first named index.
+// On a phone, the frames open on all emphasized nodes and the first named index.
 function* missedSubjects() {
-  const [role] = drawn('.node:not(.recedes) .role');
-  if (role && !isInView(role)) yield 'the first emphasized node is out of view';
+  for (const band of drawn('.node:not(.recedes) .band')) {
+    if (!isInView(band)) yield `node ${band.parentElement.dataset.node} is out of view`;
+  }
   const [index] = drawn('.named rect');
   if (index && visibleBox(index).width < index.getBoundingClientRect().width / 2) {
     yield 'the named index is out of view';

@@ -33,6 +33,15 @@ struct ArticleTests {
         #expect(!marked.contains("<h2>end</h2>"))
     }
 
+    @Test("a page keeps its headline, which also stands for a mark that is no word")
+    func headlines() throws {
+        let script = try ExportSourceTests.script(
+            "cluster nodes=3\nmark a\nfocus \"Two copies\"\nsay One\nwait")
+        let page = PageData.make(script, span: script.whole, name: "")
+        #expect(page.article?.contains("<h2>Two copies</h2>") == true)
+        #expect(page.json.contains("\"headline\":\"Two copies\""))
+    }
+
     @Test("a goal is stated in its author's words, if it has any")
     func wordedGoal() throws {
         let exercise = """

@@ -53,6 +53,15 @@ package enum ScenarioLibrary {
         all.first { $0.name == name || $0.path == name }
     }
 
+    /// The first scenario with this title, whatever its case, spaces and punctuation.
+    package static func titled(_ title: String) -> Scenario? {
+        func letters(_ text: String) -> String {
+            text.lowercased().filter { $0.isLetter || $0.isNumber }
+        }
+        let wanted: String = letters(title)
+        return all.first { letters($0.title) == wanted }
+    }
+
     /// The narrated minimal counterexample of an injected bug, which users open by its `path`. It
     /// is not a lesson, and is not listed.
     /// - Precondition: a bug has this name.

@@ -25,12 +25,13 @@ function describeNode(scene, node, lastIndex) {
 }
 
 /**
- * The first text of a side view that has the color of work in progress, or of a change.
+ * The first text of a side view that its page marks, or else that has the color of work in progress.
  * @param {SVGSVGElement} svg
  */
 function highlightIn(svg) {
-  const color = getComputedStyle(svg).getPropertyValue('--warn').trim();
-  return svg.querySelector(`text[fill="${color}"]`);
+  const inColor = (/** @type {string} */ name) => svg.querySelector(
+    `text[fill="${getComputedStyle(svg).getPropertyValue(name).trim()}"]`);
+  return inColor('--paper') ?? inColor('--warn');
 }
 
 class Stage {

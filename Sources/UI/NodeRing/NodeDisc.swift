@@ -30,7 +30,8 @@ struct NodeDisc: Localizing {
     func addTimer(to dots: inout DotLayer) -> Bool {
         guard let timer = node.timer, timer.isElection, !timer.isWaiting else { return false }
         // A split vote shows in the colors.
-        let usual: StyleRole = scene.styleOfCandidate(backedBy: node) ?? .timerLow
+        let plain: StyleRole = scene.styleOfFirstTimer(at: node) ?? .timerLow
+        let usual: StyleRole = scene.styleOfCandidate(backedBy: node) ?? plain
         let style: StyleRole = node.isGray || node.isFrozen ? .border : usual
         for step in size.arc.prefix(timer.length(among: size.arc.count)) {
             for offset in step { dots.add(Vector(cell) + offset, style) }

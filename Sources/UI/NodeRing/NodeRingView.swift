@@ -56,9 +56,11 @@ package struct NodeRingView: Picture {
             RingPainter(ring: self).draw(on: &$0)
         }
         marks.add(Canvas.draw(in: logs.area, on: &buffer, hasTints: true) { logs.draw(on: &$0) })
-        if let text = scene.footnote.fitting(footnote.width, scene.glyphs) {
-            buffer.write(text, .text, in: footnote)
+        let forms: [[String]] = scene.footnote.map {
+            TextMetrics.wrap($0, columns: footnote.width, glyphs: scene.glyphs)
         }
+        let lines: [String] = forms.first { $0.count <= footnote.height } ?? []
+        buffer.write(lines.map { StyledLine($0, .text, .bold) }, in: footnote)
         return marks
     }
 

@@ -150,7 +150,10 @@ struct RingPainter: Localizing {
                 let start: Point = (place - Vector(Double(width - 1) / 2, 0)).cell
                 let area = Rect(x: start.x, y: start.y, width: width, height: 1)
                 let isOnMessage: Bool = ring.pills.contains { $0.area.overlaps(area) }
-                guard !isOnMessage, seating.isClear(area, ofDiscsWith: seating.size.reach) else {
+                let isBesideLogs: Bool = area.maxX > seating.area.maxX - 2
+                guard !isOnMessage, !isBesideLogs,
+                    seating.isClear(area, ofDiscsWith: seating.size.reach)
+                else {
                     continue
                 }
                 if canvas.putApart(text, area.x, area.y, ink) { return }

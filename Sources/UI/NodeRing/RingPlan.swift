@@ -28,7 +28,7 @@ package struct RingPlan: Hashable, Sendable {
     package let logs: Rect
     /// What is left of the column below the logs.
     package let belowLogs: Rect
-    /// The row for a page's line below the nodes; empty if it has none.
+    /// The rows for a page's line below the logs; empty if it has none.
     package let footnote: Rect
     let form: LogListForm
 
@@ -37,10 +37,10 @@ package struct RingPlan: Hashable, Sendable {
         nodes <= 5 ? Size(width: 80, height: 23) : nodes <= 9 ? Size(width: 120, height: 36) : nil
     }
 
-    /// Narrower cells of two lines would leave the log no room beside the indexes.
-    private static let leastRoomyColumn = 44
-    private static let narrowColumn = 34
-
+    /// The widths of the column: the least, one with room for cells of two lines, and one with room
+    /// for a pane.
+    private static let columns = (least: 34, roomy: 38, withPane: 44, most: 76)
+    private static let footnoteRows = 2
     /// From this many rows on, a blank one parts the ring from the headline.
     private static let rowsWithMargin = 30
 
@@ -48,17 +48,17 @@ package struct RingPlan: Hashable, Sendable {
     ///   - footer: the rows at the end of the column that the logs must leave.
     ///   - pane: the rows that a pane needs between the logs and the footer; 0 without one.
     /// - Returns: nil if the area is too small for all that.
-    package init?(nodes: Int, in whole: Rect, hasFootnote: Bool, footer: Int, pane: Int) {
-        footnote = whole.suffix(rows: hasFootnote ? 1 : 0)
-        let area: Rect = whole.dropLast(rows: footnote.height)
-        let isNarrow: Bool = area.width < 100
-        let width: Int = isNarrow ? Self.narrowColumn : min(76, area.width * 2 / 5)
-        let column: Rect = area.suffix(columns: width).dropLast(rows: footer)
-        ring = area.dropLast(columns: width + (isNarrow ? 1 : 2))
+    package init?(nodes: Int, in area: Rect, hasFootnote: Bool, footer: Int, pane: Int) {
+        let width: Int = min(max(area.width * 2 / 5, Self.columns.least), Self.columns.most)
+        let isWide: Bool = width >= Self.columns.withPane
+        let aboveFooter: Rect = area.suffix(columns: width).dropLast(rows: footer)
+        footnote = aboveFooter.suffix(rows: hasFootnote ? Self.footnoteRows : 0)
+        let column: Rect = aboveFooter.dropLast(rows: footnote.height)
+        ring = area.dropLast(columns: width + (isWide ? 2 : 1))
             .dropFirst(rows: area.height >= Self.rowsWithMargin ? 1 : 0)
         let hasWords: Bool = Seating(nodes: nodes, in: ring).size.hasWords
         let fitting: LogListForm? = LogListForm.allCases.first { form in
-            let isWideEnough: Bool = form != .roomy || hasWords && width >= Self.leastRoomyColumn
+            let isWideEnough: Bool = form != .roomy || hasWords && width >= Self.columns.roomy
             return isWideEnough && form.height(nodes: nodes) + pane <= column.height
         }
         // Below this, the timers of neighbors would touch.
@@ -67,7 +67,7 @@ package struct RingPlan: Hashable, Sendable {
         let height: Int = form.height(nodes: nodes)
         // In a column that is wide enough for a pane, the logs are already out of its way.
         let centered: Int = min(column.height - height, (area.height - height) / 2)
-        let above: Int = pane > 0 || width >= Self.leastRoomyColumn ? 0 : centered
+        let above: Int = pane > 0 || isWide ? 0 : centered
         logs = column.dropFirst(rows: above).prefix(rows: height)
         belowLogs = column.dropFirst(rows: above + height)
     }

@@ -27,13 +27,17 @@ struct SeatCaption: Localizing {
 
     var lines: [Phrase] {
         let news: [Line] = failure + role + tally + snapshot + vote
-        var shown: [Line] = (news + side + request + remarks + waitingTimer).filter {
+        var shown: [Line] = (news + remarks + side + request + timer).filter {
             $0.forms.fitting(size.width, scene.glyphs) != nil
         }
         while shown.count > size.height, let minor = shown.lastIndex(where: \.isMinor) {
             shown.remove(at: minor)
         }
-        return shown.prefix(size.height).compactMap { $0.forms.fitting(size.width, scene.glyphs) }
+        let phrases: [Phrase] = shown.prefix(size.height).compactMap {
+            $0.forms.fitting(size.width, scene.glyphs)
+        }
+        guard node.emphasis == .nothing, node.failure == nil else { return phrases }
+        return phrases.map { Phrase($0.parts.map(\.text).joined(), .gray) }
     }
 
     private func line(_ forms: [String], _ ink: Ink, isMinor: Bool = false) -> Line {
@@ -56,8 +60,9 @@ struct SeatCaption: Localizing {
     /// The list of logs names every role, so this only helps the eye.
     private var role: [Line] {
         if node.isFrozen { return [line(forms("nodes.frozen"), .soft, isMinor: size.height == 1)] }
-        guard !isRoleShown, node.status.role == .leader || !node.status.isUp else { return [] }
-        let ink = Ink(node.role.style, node.status.isUp ? .bold : [])
+        guard !isRoleShown, node.status.role != .follower else { return [] }
+        let style: StyleRole = scene.roleFill(of: node)?.style ?? node.role.style
+        let ink = Ink(style, node.status.isUp ? .bold : [])
         return [line(node.role.forms, ink, isMinor: true)]
     }
 
@@ -90,15 +95,23 @@ struct SeatCaption: Localizing {
 
     /// A vote matters while its candidate runs, or on a page that is about votes.
     private var vote: [Line] {
-        guard node.status.role == .follower, let text = node.voteText(l10n) else { return [] }
+        guard let text = node.voteText(l10n) else { return [] }
+        guard node.status.role == .follower else {
+            return scene.isFocused && tally.isEmpty ? [line([text], .soft)] : []
+        }
         if let style = scene.styleOfCandidate(backedBy: node) { return [line([text], Ink(style))] }
-        return scene.isFocused ? [line([text], node.isGray ? .gray : .soft)] : []
+        return scene.isFocused ? [line([text], .text)] : []
     }
 
-    /// With manual timeouts, a timer that has run out waits for the user.
-    private var waitingTimer: [Line] {
-        guard node.timer?.isWaiting == true else { return [] }
-        return [line(forms("manual.ranOut", ["key": l10n.key(.campaign)]), .soft)]
+    /// A page that is about the timers has their numbers.
+    private var timer: [Line] {
+        guard let timer = node.timer, timer.isElection else { return [] }
+        if timer.isWaiting {
+            return [line(forms("manual.ranOut", ["key": l10n.key(.campaign)]), .soft)]
+        }
+        guard scene.isFocused, !scene.isMoving else { return [] }
+        let ink: Ink = scene.styleOfFirstTimer(at: node).map { Ink($0, [.solid, .bold]) } ?? .soft
+        return [line([timer.text(l10n)], ink)]
     }
 
     // MARK: Snapshots, partitions and clients
@@ -125,5 +138,7 @@ struct SeatCaption: Localizing {
     }
 
     /// A page's captions refer to these.
-    private var remarks: [Line] { node.remarks.map { line($0, .text) } }
+    private var remarks: [Line] {
+        (node.remarks + [node.snapshotContents]).map { line($0, Ink.text.bold) }
+    }
 }

@@ -109,7 +109,7 @@ package struct Pill {
     private var labelInk: Ink {
         if packet.isSelected { return .cursor }
         let color = Ink(packet.style)
-        guard !packet.isRoutine else { return color }
+        guard !packet.isRoutine, !packet.isReceded else { return color }
         guard look != .plain, packet.style != .textDim else { return color.bold }
         return color.with(.bright).bold
     }

@@ -27,7 +27,7 @@ package struct SideContext {
     package var showsKeys = true
     package var isFigure = false
     /// Nil outside a focused page.
-    package var page: (focus: PageFocus, captions: [String])?
+    package var page: PageFocus?
 
     // MARK: The last step and the next ones
 
@@ -41,6 +41,9 @@ package struct SideContext {
         self.l10n = l10n
         self.glyphs = glyphs
     }
+
+    /// The values that the page is about; empty if it names none, or the user has zoomed in.
+    var subjects: Set<PageFocus.Part> { isZoomed ? [] : page?.parts ?? [] }
 
     var world: Simulation { history.world }
 }

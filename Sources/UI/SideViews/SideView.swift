@@ -1,3 +1,4 @@
+import Narrators
 import RaftSim
 import TerminalUI
 
@@ -48,6 +49,14 @@ package enum SideView: String, Sendable, CaseIterable {
         case .loop, .disk: Size(width: 80, height: 11)
         case .messages, .network, .snapshots, .request, .clients: nil
         }
+    }
+
+    /// The rows that a page has to keep for this view of one node; nil if it has no diagram.
+    package func pageRows(of node: NodeID, in world: Simulation, _ l10n: Localizer) -> Int? {
+        guard self == .disk, DiskViewModel(node, in: world, l10n)?.batches.isEmpty == true else {
+            return diagramSize(in: world)?.height
+        }
+        return 1 + DiskView.rowsWithBoxes
     }
 
     /// Whether this view has no data because the cluster is read from a log: a log says nothing

@@ -20,7 +20,7 @@ struct ScenariosCommand: ParsableCommand, ValidatedCommand {
 
     func run() throws {
         if text, let name {
-            guard let scenario = ScenarioLibrary.named(name) else {
+            guard let scenario = ScenarioLibrary.named(name) ?? ScenarioLibrary.titled(name) else {
                 throw refusal(
                     say("cli.scenarios.noScenario", ["name": name]), name,
                     ScenarioLibrary.all.map(\.name))

@@ -45,10 +45,12 @@ struct WatchCommand: ParsableCommand, ValidatedCommand {
 
     private var nodeCount: Int { nodes ?? Self.defaultNodes }
 
-    /// The file or lesson to open. A lesson's name may be typed with spaces instead of hyphens.
+    /// The file or lesson to open. A lesson's name or title may be typed with spaces.
     var source: String? {
         let name = sources.joined(separator: "-")
-        return ScenarioLibrary.named(name) == nil ? sources.first : name
+        guard sources.count > 1 else { return sources.first }
+        let lesson: Scenario? = ScenarioLibrary.named(name) ?? ScenarioLibrary.titled(name)
+        return lesson == nil ? sources.first : name
     }
 
     func validateOptions() throws {
@@ -150,6 +152,8 @@ struct WatchCommand: ParsableCommand, ValidatedCommand {
         var model = Model(walkthrough: walkthrough, startsPresentation: present && !end)
         model.lessonState.lessonName = script.lessonName
         if script.lessonName == nil, TextFile.isRegular(script.name) {
+            model.lessonState.summary = Scenario.summary(
+                of: String(decoding: script.text, as: UTF8.self))
             model.lessonState.scriptPath = URL(fileURLWithPath: script.name).standardized.path
         } else if ScriptSource.isStory(script.name) {
             model.lessonState.scriptPath = script.name

@@ -54,6 +54,7 @@ struct ScriptSource {
             if let story = stories.first(where: { $0.path == name }) {
                 return try ScriptSource(name: name, text: Array(story.text.utf8))
             }
+            if let scenario = ScenarioLibrary.titled(name) { return try ScriptSource(scenario) }
             let names =
                 name.hasPrefix("stories/")
                 ? stories.map(\.path) : ScenarioLibrary.all.map(\.name) + others

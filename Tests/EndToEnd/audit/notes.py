@@ -21,7 +21,7 @@ NOTE_KEYS = "|".join(
         r"rows\.(nothingTo|nothingFrom|noLink)",
         r"rows\.(idle|waiting|diskFull|bug|writesVote|writesOwnVote)",
         r"grid\.(snapshot|readsWait|readsWaitForCommit|transfersTo|writeWaits)",
-        r"wire\.(progress|labProgress)",
+        r"wire\.(progress|labProgress|onlyNext|labOnlyNext)",
         r"probe\.(missing|otherTerm|match|deleted)",
         r"ballot\.notVoter|node\.clock|nodes\.frozen|manual\.ranOut",
     ]

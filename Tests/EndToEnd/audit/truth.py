@@ -210,7 +210,8 @@ class Truth:
         return self.leader is not None and self.excludes(self.leader.last, entry)
 
     def is_conflicting(self, entry: Entry) -> bool:
-        return self.is_lost(entry) or self.conflicts_with_leader(entry)
+        """An empty log ends at index 0, and conflicts with nothing."""
+        return entry.index > 0 and (self.is_lost(entry) or self.conflicts_with_leader(entry))
 
     def has_sent(self, id: int, entry: Entry) -> bool:
         """Whether a leader's own entry is in flight, or is in another log."""

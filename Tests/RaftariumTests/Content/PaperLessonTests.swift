@@ -102,7 +102,7 @@ struct PaperLessonTests: LessonPaging {
             ("figure-7", 7, "nextIndex 10"), ("figure-7", 8, "nextIndex 6"),
             ("a-partition", 10, "deleted its old entry 2"), ("one-command", 6, "entry 2: "),
             ("figure-7", 9, "×t2×t2×t2×t3×t3×t3×t3×t3"),
-            ("two-at-once", 3, "▐C-old,new"),
+            ("two-at-once", 3, "▐joint"),
             ("two-at-once", 4, "n3 n4 n5: a majority of C-old"),
             ("install-snapshot", 3, "snap: x=0 y=9"), ("install-snapshot", 8, "state: x=5 y=7"),
             ("split-vote", 10, "n4 leads term 2"),

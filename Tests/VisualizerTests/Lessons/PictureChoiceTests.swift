@@ -76,15 +76,19 @@ struct PictureChoiceTests {
         #expect(model.selection.picture == .ring)
     }
 
-    @Test("the tour has the rows, and the ring returns after it")
+    @Test("the tour hands over from the ring to the rows, and the user's picture returns after it")
     func tour() throws {
         var model: Model = modelWithLeader()
         model.offer(
             tour: Tour(try Session(script: try #require(ScenarioLibrary.named("tour")).text)))
         model.preferPicture(option: nil, setting: .ring)
         model.startTour()
-        model.turnTourPage(forward: true)
-        #expect(model.selection.picture == .rows)
+        var pictures: [PictureKind] = []
+        for _ in 0..<7 {
+            pictures.append(model.selection.picture)
+            model.turnTourPage(forward: true)
+        }
+        #expect(pictures == [.ring, .ring, .ring, .ring, .ring, .rows, .rows])
         model.endTour()
         #expect(model.selection.picture == .ring)
     }

@@ -170,7 +170,7 @@ struct RingTests {
             press("⇟⇟", on: &model)
             return model
         }
-        let (client, values) = (try page(about: "client"), try page(about: "values"))
+        let (client, values) = (try page(about: "client"), try page(about: "progress"))
         #expect(client.layout?.ring != nil && values.layout?.ring == nil)
         #expect(try screen(of: client).text.contains(client.ring.scene.footnote[0]))
     }

@@ -81,10 +81,13 @@ struct MeaningTests {
         #expect(user.headline == "n2 is a candidate in term 1")
     }
 
-    @Test("without an obstacle, it is blank")
+    @Test("without an obstacle, it is blank until it suggests a first action to an idle user")
     func blank() throws {
         let seen: [Headline] = try headlines(playing: "cluster nodes=3 seed=7", for: 20)
-        #expect(seen.count > 3 && Set(seen.map(\.more)) == [""], "\(seen)")
+        #expect(seen.count > 3 && Set(seen.dropLast().map(\.more)) == [""], "\(seen)")
+        #expect(seen.last?.more == "press p to propose a write, or x to crash a node")
+        let later = try headlines(playing: "cluster nodes=3 seed=7\ncampaign n1", for: 20)
+        #expect(Set(later.map(\.more)) == [""], "\(later)")
     }
 
     @Test("when paused, it replaces a routine detail, but not the other side's news")

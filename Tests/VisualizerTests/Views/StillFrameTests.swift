@@ -100,7 +100,7 @@ struct StillFrameTests {
         var lesson: Model = try modelPresenting(size: size)
         press("⇟", on: &lesson)
         var models: [Model] = [lesson]
-        for keys in ["", " ", "r", "rz", "w", "Y", ":say Hello\n", ":layout hall\n"] {
+        for keys in ["", " ", "r", "rz", "w", "Y", ":say Hello\n"] {
             var model: Model = cluster("run 7ms", width, height)
             press(keys, on: &model)
             model.clearNotice()

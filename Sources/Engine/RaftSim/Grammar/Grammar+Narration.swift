@@ -42,7 +42,7 @@ extension Grammar {
             offers: LookTarget.words
         ) { reader throws(ParseError) in .narration(.look(try reader.lookTarget())) },
         CommandRow(
-            "focus", "[\"HEADLINE\"] [SET] [log FROM[..TO]] [FIELD ...]",
+            "focus", "[\"HEADLINE\"] [SET] [log FROM[..TO]] [FIELD ...] [at VALUE ...]",
             example: #"focus "Log repair" n1 n2 log 4..6 changes"#,
             offers: ["log"] + PageFocus.Field.allCases.map({ $0.rawValue })
         ) { reader throws(ParseError) in .narration(.look(.focus(try reader.pageFocus()))) },

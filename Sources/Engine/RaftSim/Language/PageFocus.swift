@@ -19,12 +19,38 @@ public struct PageFocus: Hashable, Sendable {
         }
     }
 
+    /// A value in the Ready loop or the Disk view, under TinyKV's name for it.
+    package enum Part: String, Sendable, CaseIterable {
+        case queue = "raftCh"
+        case stabled
+        case hasReady = "HasReady"
+        case softState = "SoftState"
+        case hardState = "HardState"
+        case entries = "Entries"
+        case snapshot = "Snapshot"
+        case messages = "Messages"
+        case committedEntries = "CommittedEntries"
+        case save = "SaveReadyState"
+        case send = "Send"
+        case advance = "Advance"
+        case proposals, raftdb, kvdb
+        case commit = "Commit"
+        case term = "Term"
+        case lastIndex = "LastIndex"
+        case data
+        case appliedIndex = "AppliedIndex"
+        case truncatedState = "TruncatedState"
+        case batches, notes
+    }
+
     /// The large headline of the hall layout.
     package var headline: String?
     /// The nodes and entries that stand out; nil means all of them.
     package var nodes: NodeSetReference?
     package var entries: ClosedRange<LogIndex>?
     package var fields: Set<Field> = []
+    /// What stands out in its side view. If it is empty, all of that view does.
+    package var parts: Set<Part> = []
 
     /// The side view that a field opens, for the first node. Without a number, that is the leader.
     package var view: ShownView? {
@@ -48,8 +74,10 @@ public struct PageFocus: Hashable, Sendable {
         let log = entries.map {
             "log \($0.lowerBound)" + ($0.count > 1 ? "..\($0.upperBound)" : "")
         }
+        let named: [String] = Part.allCases.filter(parts.contains).map { $0.rawValue }
         return [headline?.inQuotes, nodes?.description, log].compactMap { $0 }
             + Field.allCases.filter(fields.contains).map { $0.rawValue }
+            + (named.isEmpty ? [] : ["at"] + named)
     }
 }
 
@@ -70,6 +98,8 @@ extension TokenReader {
                 focus.nodes = NodeSetReference(try locatedNodeSet().map { $0.item })
             } else if focus.entries == nil, take("log") {
                 focus.entries = try indexRange()
+            } else if !focus.fields.isDisjoint(with: [.ready, .disk]), take("at") {
+                repeat { focus.parts.insert(try choice(PageFocus.Part.self)) } while !isAtEnd
             } else {
                 focus.fields.insert(try choice(PageFocus.Field.self))
             }

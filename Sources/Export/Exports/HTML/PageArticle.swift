@@ -12,6 +12,8 @@ struct PageArticle {
     private var marks: [String] = []
     /// The scene of the next sentences: its number in the page's data, and its table.
     var scene = (number: 0, table: "")
+    /// The headline of the next sentences' page.
+    var headline: String?
     /// The side view of the next sentences, as HTML.
     var sideView: String?
     /// Whether the article has any narration besides marks.
@@ -46,9 +48,15 @@ struct PageArticle {
     /// Adds the takeaway, which ends the article.
     mutating func add(point: String) { text.element("p", ["class": "point"], caption: point) }
 
+    /// A mark such as `b` is a name for links, and several in a row are the steps of a setup.
+    private var heading: String {
+        let areWords: Bool = marks.count == 1 && marks[0].count > 2
+        return (areWords ? nil : headline) ?? marks.joined(separator: " · ")
+    }
+
     mutating func addMoment(_ stop: Int, _ body: (inout SVGWriter) -> Void) {
         hasNarration = true
-        if !marks.isEmpty { text.element("h2", caption: marks.joined(separator: " · ")) }
+        if !marks.isEmpty { text.element("h2", caption: heading) }
         marks = []
         // A table is left out if it is the same as the one before.
         let table: String = comparison?.tables ?? scene.table

@@ -164,7 +164,8 @@ struct PageData {
     private mutating func note(_ page: ScriptPage, _ item: ScriptOutline.Item, _ world: Simulation)
     {
         article.sideView = sideViews.html(of: page)
-        defer { article.sideView = nil }
+        article.headline = page.focus?.headline
+        defer { (article.sideView, article.headline) = (nil, nil) }
         let sentences: [String] = script.sentences(of: page, l10n)
         for (number, text) in sentences.enumerated() {
             // An event's caption shares the event's stop, so the player's links stay the same.

@@ -123,7 +123,9 @@ class Diagram {
     };
     this.zoom = ZOOMS.find((zoom) => zoom <= this.zoom && fits(zoom)) ?? ZOOMS[ZOOMS.length - 1];
     const usual = new Layout(scene, legend, width / this.zoom);
-    this.isFlat ||= !scene.isFocused && usual.width >= ROOMY.whole && usual.height * this.zoom > height;
+    // On a phone, a page must show all the nodes that its caption is about.
+    const mayBeFlat = scene.isFocused ? !usual.isWide : usual.width >= ROOMY.whole;
+    this.isFlat ||= mayBeFlat && usual.height * this.zoom > height;
     const layout = this.isFlat ? new Layout(scene, legend, usual.width, true) : usual;
     layout.stretch(height / this.zoom);
     return layout;

@@ -28,6 +28,8 @@ package struct CommentaryFormatter: Localizing {
         case .state where world.source == .log: return usual()
         case .state: text = world.workload == nil ? usual().text : leadership(in: world)
         case .noLeader: text = say(world.isObserved ? "seen.nobodyLeads" : "live.nobodyLeads")
+        // A node that was frozen may announce its victory, and step down at the same instant.
+        case .event(let main) where main.isUndoneVictory(in: world): text = leadership(in: world)
         case .event(let main): return headline(of: main, in: history)
         }
         return Headline(text: text, more: Obstacle(in: world)?.sentence(l10n) ?? "")
@@ -59,6 +61,9 @@ package struct CommentaryFormatter: Localizing {
             return say("playback.commits", ["node": event.node])
         }
         guard world.workload != nil else { return nil }
+        if case .fact(.requestSkipped) = event.kind {
+            return say("playback.skips", ["node": event.node])
+        }
         if event.deletion != nil { return say("playback.deletesSome", ["node": event.node]) }
         if event.news.topic == .heldBack { return say("playback.holdsBack", ["node": event.node]) }
         if let leader = event.acceptedAppend?.leader {

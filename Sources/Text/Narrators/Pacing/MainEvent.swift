@@ -12,6 +12,8 @@ package struct MainEvent: Sendable {
     /// The nodes that have done the same together, such as simultaneous candidates.
     package internal(set) var nodes: NodeSet
     var remark: Remark?
+    /// Whether its node had further entries when it was first told.
+    var precedesCommits = false
 
     /// - Parameter hasWorkload: whether clients fill the log again and again.
     /// - Returns: nil if the move has no main event.
@@ -31,12 +33,24 @@ package struct MainEvent: Sendable {
         event.rejectedAppend == nil ? event.news.sort : .stage(.rejectedAsMissing)
     }
 
+    /// The index that it commits, if it is a commit.
+    var committedIndex: LogIndex? {
+        if case .observed(.committed(let reported)) = event.kind { return reported }
+        return event.commitAdvance?.last.index
+    }
+
     /// Whether more commits are about to follow this one, so that its index would soon be old.
     package func isOneOfManyCommits(in world: Simulation) -> Bool {
-        var index: LogIndex? = event.commitAdvance?.last.index
-        if case .observed(.committed(let reported)) = event.kind { index = reported }
-        guard let index else { return false }
-        return world.workload != nil || world.state(of: event.node).lastIndex ?? 0 > index
+        guard let index = committedIndex else { return false }
+        let isOutdated: Bool = world.state(of: event.node).commit ?? 0 > index
+        return precedesCommits || isOutdated || world.workload != nil
+    }
+
+    /// Whether it is told as a victory, but its node has left that term's leadership since.
+    func isUndoneVictory(in world: Simulation) -> Bool {
+        guard case .victory(let term) = event.deed else { return false }
+        let state: NodeState = world.state(of: event.node)
+        return state.role != .leader || state.term != term
     }
 
     /// Takes in a later event, if a viewer sees the two as one.

@@ -36,6 +36,9 @@ struct MainEventFinder: Sendable {
     mutating func completeLatest(in world: Simulation) {
         guard let event = latest?.event else { return }
         latest?.remark = Remark(on: event, in: world)
+        if let index = latest?.committedIndex {
+            latest?.precedesCommits = world.state(of: event.node).lastIndex ?? 0 > index
+        }
         guard event.milestone == .appliedByFollowers, let entry = world.entry(of: event) else {
             return
         }

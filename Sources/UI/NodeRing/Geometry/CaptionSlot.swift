@@ -19,6 +19,8 @@ struct CaptionSlot {
 
     let area: Rect
     private let side: Side
+    /// The row of the disc's middle.
+    private let level: Int
 
     /// A tally has three lines, and beside a large disc, its leader's client a fourth. A single
     /// line has to be wider.
@@ -59,7 +61,11 @@ struct CaptionSlot {
                 let free: Rect? = areas(size, on: side, of: seat, outward, in: seating.area).first {
                     seating.area.intersection($0) == $0 && !taken.contains(where: $0.overlaps)
                 }
-                if let free { best = (CaptionSlot(area: free, side: side), worth) }
+                if let free {
+                    best = (
+                        CaptionSlot(area: free, side: side, level: seating.cell(of: node).y), worth
+                    )
+                }
             }
         }
         return best?.slot
@@ -86,7 +92,9 @@ struct CaptionSlot {
 
     /// The places of some lines, as near to the node as they can be.
     func places(forWidths widths: [Int]) -> [Rect] {
-        let top: Int = side == .above ? area.maxY - widths.count : area.y
+        // A fourth line must not move the first three.
+        let centered: Int = level - (widths.count - 1) / 2
+        let top: Int = max(area.y, min(centered, area.maxY - widths.count))
         return widths.enumerated().map { row, width in
             let spare: Int = area.width - width
             let indent: Int =

@@ -12,10 +12,10 @@ struct SeatSize: Sendable {
     /// The least distance between the timers of two neighbors.
     let leastGap: Double
 
-    static let small = SeatSize(rows: 3, columns: 7, leastGap: -.infinity)
-    static let all: [SeatSize] = [
-        SeatSize(rows: 7, columns: 15, leastGap: 22), SeatSize(rows: 5, columns: 11, leastGap: 8),
-        small,
+    static let small = SeatSize(rows: 3, columns: 7, leastGap: 0)
+    /// The largest first.
+    static let withWords: [SeatSize] = [
+        SeatSize(rows: 7, columns: 15, leastGap: 22), SeatSize(rows: 5, columns: 11, leastGap: 7),
     ]
 
     /// Whether a disc has room for the role and the term. If not, they stand beside the log.

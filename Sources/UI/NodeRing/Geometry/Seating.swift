@@ -16,11 +16,16 @@ struct Seating {
 
     /// The largest discs that leave the messages room to travel.
     init(nodes count: Int, in area: Rect) {
-        let roomy = SeatSize.all.lazy.map { Seating(nodes: count, in: area, $0) }
-        self = roomy.first(where: \.hasRoom) ?? Seating(nodes: count, in: area, .small)
+        // A short window has to stretch the ring, so that its links are long enough for labels.
+        let (round, wide) = (1.05, 1.3)
+        let roomy = SeatSize.withWords.lazy.flatMap { size in
+            [round, wide].lazy.map { Seating(nodes: count, in: area, size, stretch: $0) }
+        }
+        self =
+            roomy.first(where: \.hasRoom) ?? Seating(nodes: count, in: area, .small, stretch: wide)
     }
 
-    private init(nodes count: Int, in area: Rect, _ size: SeatSize) {
+    private init(nodes count: Int, in area: Rect, _ size: SeatSize, stretch: Double) {
         let directions: [Vector] = (0..<count).map { Vector(turns: Double($0) / Double(count)) }
         let across: Double = 2 * (directions.map(\.x).max() ?? 0)
         let lowest: Double = directions.map(\.y).max() ?? 0
@@ -29,8 +34,6 @@ struct Seating {
         let rows: Int = area.height - (size.hasWords ? 0 : 1)
         let height = Double(rows - 2 * size.halfHeight - 1) * Vector.rowHeight
         let most = Vector(width / max(1, across), height / max(1, 1 + lowest))
-        // A short window has to stretch the ring, so that its links are long enough for labels.
-        let stretch: Double = size.hasWords ? 1.05 : 1.25
         let radii = Vector(min(most.x, most.y * stretch), min(most.y, most.x * 1.05))
         let areaMiddle = Vector(
             Double(area.x + (area.width - 1) / 2) + 0.5,
@@ -45,8 +48,9 @@ struct Seating {
 
     private var hasRoom: Bool {
         guard radii.x > 0, radii.y > 0 else { return false }
-        guard cells.count > 1 else { return true }
-        return (Vector(cells[1]) - Vector(cells[0])).length - 2 * size.reach.x >= size.leastGap
+        return zip(cells, cells.dropFirst()).allSatisfy { one, next in
+            (Vector(next) - Vector(one)).length - 2 * size.reach.x >= size.leastGap
+        }
     }
 
     func cell(of node: NodeID) -> Point { cells[node.arrayIndex] }

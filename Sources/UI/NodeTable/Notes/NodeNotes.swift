@@ -30,7 +30,8 @@ struct NodeNotes: Localizing {
         if node.status.lastIndex == nil { notes.append(Note(forms("card.unknownLog"), .dim)) }
         notes += freeze + cuts + trouble(besides: tally) + request
         // A page's captions refer to these.
-        notes += (node.remarks + [node.snapshotContents]).map { Note($0, .text, .vital) }
+        notes += node.remarks.map { Note($0, Ink.text.bold, .vital) }
+        notes.append(Note(node.snapshotContents, snapshotContentsInk, .vital))
         notes += progress + sentSnapshots + waitingTimer
         if let range = node.undeletedEntries {
             let forms: [String] = forms("grid.undeleted", ["range": range.text(scene.glyphs)])
@@ -125,6 +126,15 @@ struct NodeNotes: Localizing {
     }
 
     // MARK: Snapshots
+
+    /// A page that points at the compacted entries is about what the snapshot holds.
+    private var snapshotContentsInk: Ink {
+        guard case .entries(let named) = node.emphasis, named.upperBound <= node.log.compacted
+        else {
+            return .text
+        }
+        return Ink(.messageSnapshot, [.solid, .bold])
+    }
 
     private var snapshots: [Note] {
         guard let progress = node.snapshotInNews else {

@@ -194,7 +194,17 @@ struct ConversationBuilder {
         // An AppendEntries without entries is only the question.
         if packet.contents.isEmpty { packet.contents = packet.question }
         packet.hasWords = hasWords(packet, flight)
+        if isBesideThePoint(flight) { (packet.isReceded, packet.style) = (true, .messageLost) }
         return packet
+    }
+
+    /// Whether a page names another peer than this message's, or another leader or candidate.
+    private func isBesideThePoint(_ flight: Flight) -> Bool {
+        guard scene.isFocused else { return false }
+        let (hub, peer) = flight.ends
+        let others: [SceneNode] = scene.nodes.filter { $0.id != hub && $0.emphasis != .nothing }
+        if scene[peer].emphasis == .nothing { return !others.isEmpty }
+        return scene[hub].emphasis == .nothing && others.contains { $0.leadsOrCampaigns }
     }
 
     /// A ballot knows more than its reply does: the reason for a refusal, and the election.

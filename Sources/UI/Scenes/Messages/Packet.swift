@@ -42,6 +42,8 @@ package struct Packet {
     /// Whether a picture gives it a label. If not, it is a bare arrowhead.
     package internal(set) var hasWords = true
     package internal(set) var isSelected = false
+    /// Whether a page is about other links.
+    package internal(set) var isReceded = false
     /// What a label says if the name is too long, and there are no contents.
     private var nicknames: [String] = []
 

@@ -25,6 +25,7 @@ package struct NodeLog {
     package let applied: LogIndex?
     /// Nil if the log is unknown.
     package let standing: LogStanding?
+    var marksConflict = true
 
     package init(_ status: NodeState, _ node: borrowing Node, _ standing: LogStanding?) {
         self.init(status, pending: node.pendingAdvance, standing)
@@ -52,7 +53,7 @@ package struct NodeLog {
     }
 
     /// The first entry that differs from the current leader's, or from a committed one.
-    package var conflict: LogIndex? { standing?.conflict?.entries.lowerBound }
+    package var conflict: LogIndex? { marksConflict ? standing?.conflict?.entries.lowerBound : nil }
 
     /// The last entry that is not only in memory.
     package var lastWritten: LogIndex { standing?.unwritten.map { $0.lowerBound - 1 } ?? last }

@@ -29,10 +29,8 @@ struct PageNotes: Localizing {
             notes.append(forms("focus.appended", count: new.count, ["range": new.text(glyphs)]))
         }
         if page.shows(.values), node.isUp, let data = peer(node)?.machine.data, data.count > 0 {
-            notes.append(
-                DataFormatter(l10n, naming: []).formsNamingKeys(data).map {
-                    say("focus.state", ["pairs": $0])
-                })
+            let pairs: [String] = DataFormatter(l10n, naming: []).formsNamingKeys(data)
+            notes.append(pairs.map { say("focus.state", ["pairs": $0]) } + pairs.prefix(1))
         }
         if page.shows(.config), case let members = cluster.members, members.isJoint {
             notes.append(

@@ -109,6 +109,14 @@ extension Scene {
         return roleFill(of: chosen)?.style
     }
 
+    /// The color of a node's election timer if a page points out that it will expire first.
+    package func styleOfFirstTimer(at node: SceneNode) -> StyleRole? {
+        let isAboutTimers: Bool = isFocused && ballots == nil && !viewpoint.hasOpenQuestion
+        guard isAboutTimers, node.timer?.isFirst == true else { return nil }
+        if let own = roleFill(of: node) { return own.style }
+        return nodes.contains { $0.leadsOrCampaigns } ? nil : .roleCandidate
+    }
+
     /// The color and the fill of a leader or candidate; nil for any other node.
     package func roleFill(of node: SceneNode) -> (style: StyleRole, fill: Modifiers)? {
         switch node.role.style {

@@ -59,6 +59,9 @@ struct SceneNodeBuilder {
     }
 
     func node(with log: NodeLog) -> SceneNode {
+        var log: NodeLog = log
+        // On a page, red entries would seem to be the subject before any leader objects to them.
+        log.marksConflict = viewpoint.page == nil || !cluster.leaders.isEmpty
         let id = log.status.id
         let server = cluster.world.nodes[id.arrayIndex]
         let data = cluster.world.data(of: id)

@@ -11,6 +11,8 @@ struct BatchesView: View {
     let batches: [WriteBatch]
     /// The column at which the key-value store is drawn. Its batches start there if they can.
     let keyValueColumn: Int
+    /// Whether a page is about them.
+    let isSubject: Bool
     let l10n: Localizer
 
     static let boxHeight = 4
@@ -26,6 +28,7 @@ struct BatchesView: View {
         let width: Int
     }
 
+    private var titleModifiers: Modifiers { isSubject ? [.reversed, .bold] : [] }
     private var format: BatchFormatter { BatchFormatter(l10n: l10n) }
 
     func render(in rect: Rect, on buffer: inout ScreenBuffer) {
@@ -58,7 +61,7 @@ struct BatchesView: View {
     private func render(_ box: Box, in rect: Rect, on buffer: inout ScreenBuffer) {
         let fate = box.batch.fate
         buffer.box(rect, style: fate.style)
-        buffer.write(" \(box.title) ", fate.style, in: rect.inset(columns: 1))
+        buffer.write(" \(box.title) ", fate.style, titleModifiers, in: rect.inset(columns: 1))
         let lines = box.lines.map { StyledLine($0, fate.contentStyle) }
         buffer.write(lines, in: rect.inset(columns: Self.boxMargin / 2, rows: 1))
     }
@@ -73,7 +76,7 @@ struct BatchesView: View {
         for (row, batch) in shown.enumerated() {
             var pen = TableRowWriter(rect.row(row))
             pen.put(names[row], nameWidth + 1, .title, on: &buffer)
-            pen.put(labels[row], labelWidth + 2, batch.fate.style, on: &buffer)
+            pen.put(labels[row], labelWidth + 2, batch.fate.style, titleModifiers, on: &buffer)
             let contents = format.lines(of: batch).joined(separator: ", ")
             pen.put(contents, pen.remaining, batch.fate.contentStyle, on: &buffer)
         }

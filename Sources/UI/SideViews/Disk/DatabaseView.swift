@@ -1,4 +1,5 @@
 import Narrators
+import RaftSim
 import TerminalUI
 
 /// A database as a box with its durable values. The values in memory are beside the box.
@@ -13,6 +14,9 @@ struct DatabaseView: View, Localizing {
     let l10n: Localizer
     private let name: String
     private let rows: [DiskViewModel.Row]
+    /// Whether a page is about the database as a whole, and the values that it is about.
+    private let isSubject: Bool
+    private let subjects: Set<PageFocus.Part>
 
     static let height = 6
     private static let changeMark: Character = "*"
@@ -21,7 +25,9 @@ struct DatabaseView: View, Localizing {
     /// The share of the width that memory gets, unless the box needs it.
     private static let memoryPercent = 25
 
-    init(_ database: Database, of disk: DiskViewModel) {
+    init(_ database: Database, of disk: DiskViewModel, subjects: Set<PageFocus.Part>) {
+        self.subjects = subjects
+        isSubject = subjects.contains(database == .raft ? .raftdb : .kvdb)
         l10n = disk.l10n
         name = database.name(disk.l10n)
         rows = disk.rows(of: database)
@@ -33,6 +39,10 @@ struct DatabaseView: View, Localizing {
             leastMemoryWidth, min(spareColumns, rect.width * Self.memoryPercent / 100))
         let inside = PaneFrame(name, note: say("disk.onDisk"), isBoxed: true)
             .render(in: rect.dropLast(columns: memoryWidth), on: &buffer).inset(columns: 1)
+        if isSubject {
+            buffer.spotlight(
+                Rect(x: inside.x, y: rect.y, width: TextMetrics.width(name), height: 1))
+        }
         let memory = rect.suffix(columns: memoryWidth - 1)
         buffer.write(say("disk.memory"), .textDim, in: memory)
         for (index, row) in rows.enumerated() {
@@ -63,7 +73,10 @@ struct DatabaseView: View, Localizing {
 
     private func field(named name: String, _ value: String, of row: DiskViewModel.Row) -> StyledLine
     {
-        if row.isChanged || row.isNamed { return StyledLine(name + value, .eventMark, .bold) }
+        if row.part.map(subjects.contains) == true {
+            return StyledLine(name + value, .cursor, [.reversed, .bold])
+        }
+        if row.isChanged { return StyledLine(name + value, .eventMark, .bold) }
         var line = StyledLine(name, .textDim)
         line.append(value)
         return line

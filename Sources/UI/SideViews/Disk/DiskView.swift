@@ -17,15 +17,12 @@ struct DiskView: View {
     }
 
     /// The boxes must leave a row for the batches and one for the notes.
-    private static let rowsWithBoxes = DatabaseView.height + 2
+    static let rowsWithBoxes = DatabaseView.height + 2
 
     func render(in rect: Rect, on buffer: inout ScreenBuffer) {
         guard var disk = DiskViewModel(context.node, in: context.world, l10n) else { return }
-        if let page = context.page {
-            disk.namedFields = Set(page.captions.flatMap { $0.split { !$0.isLetter } })
-        }
         // Batches are newer than the last finished write.
-        if disk.batches.isEmpty {
+        if disk.batches.isEmpty, context.subjects.isEmpty {
             disk.formerDisk = context.history.diskBeforeLastWrite(of: context.node)
         }
         let overview = rect.prefix(rows: overviewHeight(in: rect))
@@ -55,7 +52,9 @@ struct DiskView: View {
     ) {
         let areas = rect.prefix(columns: Columns.widestBoxes).prefix(rows: DatabaseView.height)
             .columns(Columns.shares, gap: 1)
-        let databases = Database.allCases.map { DatabaseView($0, of: disk) }
+        let databases = Database.allCases.map {
+            DatabaseView($0, of: disk, subjects: context.subjects)
+        }
         var rest = rect
         if rect.width >= Columns.boxes, rect.height >= Self.rowsWithBoxes {
             for (database, area) in zip(databases, areas) { database.render(in: area, on: &buffer) }
@@ -69,12 +68,23 @@ struct DiskView: View {
         let notes = noteLines(of: disk, columns: rest.width)
             .prefix(max(0, rest.height - (disk.batches.isEmpty ? 0 : 1)))
         buffer.write(notes.map { StyledLine($0) }, in: rest)
+        if context.subjects.contains(.notes) {
+            for row in notes.indices { buffer.spotlight(rest.row(row)) }
+        }
         rest = rest.dropFirst(rows: notes.count)
+        let isAboutBatches: Bool = context.subjects.contains(.batches)
+        // The batches keep their colors, which tell their fates.
+        defer {
+            let others: Rect = isAboutBatches ? rect.dropLast(rows: rest.height) : rect
+            if !context.subjects.isEmpty { buffer.recede(others) }
+        }
         guard !disk.batches.isEmpty else {
             return buffer.write(remarks(on: disk).map { StyledLine($0, .textDim) }, in: rest)
         }
-        BatchesView(batches: disk.batches, keyValueColumn: areas[1].x, l10n: l10n)
-            .render(in: rest, on: &buffer)
+        BatchesView(
+            batches: disk.batches, keyValueColumn: areas[1].x, isSubject: isAboutBatches, l10n: l10n
+        )
+        .render(in: rest, on: &buffer)
     }
 
     /// The notes share a row if they fit, which leaves more rows for the batches.
@@ -82,7 +92,7 @@ struct DiskView: View {
         // After a compaction, the entries that a page points at are not where their indexes say.
         let compacted: LogIndex = context.world.state(of: context.node).log?.base.index ?? 0
         let hasMovedEntries: Bool =
-            context.page?.focus.entries != nil && compacted > context.world.options.start.index
+            context.page?.entries != nil && compacted > context.world.options.start.index
         let isWanted: Bool = context.isZoomed || hasMovedEntries
         let dummyEntry = isWanted ? disk.dummyEntry : nil
         let notes = disk.notes + [dummyEntry].compactMap(\.self)

@@ -35,16 +35,14 @@ struct DiskViewModel: Localizing {
         var differs = false
         /// Whether the node's last write has changed the value on disk.
         var isChanged = false
-        /// Whether the caption names the field.
-        var isNamed = false
+        /// What a page's focus calls it.
+        var part: PageFocus.Part?
     }
 
     let l10n: Localizer
     let batches: [WriteBatch]
     /// The disk before the node's last write; nil if that write is not to be emphasized.
     var formerDisk: Disk?
-    /// The words of the page's caption.
-    var namedFields: Set<Substring> = []
     /// Without the empty snapshot that a cluster starts from, which no node has generated.
     private let files: [SnapshotFile]
     private let isUp: Bool
@@ -76,11 +74,12 @@ struct DiskViewModel: Localizing {
     func rows(of database: Database) -> [Row] {
         var rows: [Row] = rows(of: database, on: peer.disk)
         let former: [Row] = formerDisk.map { self.rows(of: database, on: $0) } ?? rows
+        let parts: [PageFocus.Part?] =
+            database == .raft
+            ? [.entries, .commit, .term, .lastIndex] : [.data, .appliedIndex, .truncatedState, nil]
         for index in rows.indices {
             rows[index].isChanged = rows[index].disk != former[index].disk
-            // Only TinyKV's names can't be mistaken for ordinary words.
-            rows[index].isNamed =
-                rows[index].record != nil && namedFields.contains(rows[index].name[...])
+            rows[index].part = parts[index]
         }
         return rows
     }

@@ -16,10 +16,13 @@ struct LoopLines: Localizing {
     /// Decides which lines a short pane keeps.
     enum Importance: Comparable {
         case remark, context, pending, backgroundWork, problem
+        /// A page is about it.
+        case subject
     }
 
     let loop: LoopViewModel
     let events: Window<Event>
+    var subjects: Set<PageFocus.Part> = []
 
     /// Thousands of items can be waiting, and no line has room for more than these.
     private static let mostItems = 8
@@ -28,8 +31,17 @@ struct LoopLines: Localizing {
     private var format: LoopFormatter { loop.format }
 
     var all: [Line] {
-        [unread, queue, log, proposals, writes, regionWorker, deletionWorker, remark]
-            .compactMap(\.self)
+        let named: [Line?] = [
+            line(queue, .queue), line(log, .stabled), line(proposals, .proposals),
+        ]
+        return ([unread] + named + [writes, regionWorker, deletionWorker, remark]).compactMap(
+            \.self)
+    }
+
+    private func line(_ line: Line?, _ part: PageFocus.Part) -> Line? {
+        var line: Line? = line
+        if subjects.contains(part) { line?.importance = .subject }
+        return line
     }
 
     /// At most `count` lines, in their usual order.
@@ -83,12 +95,15 @@ struct LoopLines: Localizing {
     private var log: Line {
         let log = loop.peer.raft.log
         let stable: LogIndex = format.usesLabNames ? loop.peer.stabled : log.stable
-        let text = forms(
+        var text = forms(
             format.usesLabNames ? "loop.labIndexes" : "loop.indexes",
             [
                 "applied": log.applied, "committed": log.committed, "stable": stable,
                 "last": log.entries.lastIndex,
             ])
+        if format.usesLabNames, subjects.contains(.stabled) {
+            text = [say("loop.labStabled", ["stable": stable])]
+        }
         return Line(
             label: l10n.name(say("loop.log"), lab: "RaftLog"), forms: text, importance: .context)
     }

@@ -28,11 +28,23 @@ struct LoopView: View {
         let (picture, height) = picture(of: ready, in: area.size)
 
         let spareRows = max(0, area.height - height)
-        let lines = LoopLines(loop: loop, events: context.history.events).mostImportant(spareRows)
+        let lines = LoopLines(
+            loop: loop, events: context.history.events, subjects: context.subjects
+        )
+        .mostImportant(spareRows)
         let linesAbove = min(Self.mostLinesAbove, (spareRows + 1) / 2)
         picture.render(in: area.dropFirst(rows: linesAbove).prefix(rows: height), on: &buffer)
         for (index, line) in lines.enumerated() {
-            render(line, in: area.row(index < linesAbove ? index : index + height), on: &buffer)
+            let row: Rect = area.row(index < linesAbove ? index : index + height)
+            // A page shows only what it is about, and whatever holds the loop up.
+            guard context.subjects.isEmpty || line.importance >= .problem else { continue }
+            render(line, in: row, on: &buffer)
+            if line.importance == .subject { buffer.spotlight(row) }
+        }
+        guard context.subjects.isEmpty else {
+            // The folded form has no place for each value.
+            if picture is ReadyDiagram { buffer.recede(rect) }
+            return
         }
         // In an article, explaining is left to the author.
         guard !context.isFigure || context.isZoomed else { return }
@@ -44,10 +56,12 @@ struct LoopView: View {
         guard size.width >= ReadyDiagram.leastWidth, spareRows >= Self.fewestLines else {
             return (ReadyCallList(ready: ready), LoopPhase.calls.count)
         }
+        let isWanted: Bool =
+            context.subjects.contains(.softState) || spareRows > Self.linesBeforeSoftState
         let softState = ready.softState.flatMap {
-            !$0.isEmpty || spareRows > Self.linesBeforeSoftState ? $0 : nil
+            !$0.isEmpty || isWanted ? $0.named(.softState) : nil
         }
-        let diagram = ReadyDiagram(ready: ready, softState: softState)
+        let diagram = ReadyDiagram(ready: ready, softState: softState, subjects: context.subjects)
         return (diagram, diagram.height)
     }
 

@@ -1,4 +1,5 @@
 import Narrators
+import RaftSim
 import TerminalUI
 
 /// A box with the fields of a Ready, and a line from each field to the call that consumes it.
@@ -14,6 +15,8 @@ struct ReadyDiagram: View {
     let ready: ReadyViewModel
     /// The field that no call consumes; nil leaves out its row.
     let softState: ReadyViewModel.Field?
+    /// The values that a page is about.
+    let subjects: Set<PageFocus.Part>
 
     /// Five fields and two borders.
     static let leastHeight = 7
@@ -36,6 +39,7 @@ struct ReadyDiagram: View {
 
         var rest = rect.dropFirst(columns: boxWidth)
         buffer.write(ready.heading, .title, in: rest.dropFirst(columns: Self.linkWidth))
+        if subjects.contains(.hasReady) { buffer.spotlight(rest.row(0)) }
         rest = rest.dropFirst(rows: 1 + unconsumed.count)
         let nameWidth = ready.callNameWidth
         for call in calls {
@@ -44,6 +48,9 @@ struct ReadyDiagram: View {
             let text = rest.dropFirst(columns: Self.linkWidth)
             CallView(call: call, nameWidth: nameWidth, l10n: ready.l10n)
                 .render(in: text.row(middle), on: &buffer)
+            if call.part.map(subjects.contains) == true {
+                buffer.spotlight(text.row(middle).prefix(columns: TextMetrics.width(call.name)))
+            }
             if !call.destination.isEmpty {
                 buffer.write(fitting: call.destination, .text, in: text.row(middle + 1))
             }
@@ -60,6 +67,7 @@ struct ReadyDiagram: View {
             var pen = TableRowWriter(rect.row(row))
             pen.put(field.name, nameWidth + 2, style, on: &buffer)
             buffer.write(fitting: field.forms, style, in: pen.take(pen.remaining))
+            if field.part.map(subjects.contains) == true { buffer.spotlight(rect.row(row)) }
         }
     }
 

@@ -10,10 +10,17 @@ struct ReadyViewModel: Localizing {
         /// Its value, from the longest form to the shortest.
         let forms: [String]
         var isEmpty = false
+        /// What a page's focus calls it.
+        var part: PageFocus.Part?
+
+        func named(_ part: PageFocus.Part) -> Field {
+            Field(name: name, forms: forms, isEmpty: isEmpty, part: part)
+        }
     }
 
     struct Call {
         let name: String
+        let part: PageFocus.Part?
         let fields: [Field]
         let status: CallStatus
         let isCurrent: Bool
@@ -58,20 +65,25 @@ struct ReadyViewModel: Localizing {
     }
 
     var calls: [Call] {
-        [
-            call(.persist, consuming: [hardState, entries, snapshot]),
-            call(.send, consuming: [messages]),
-            call(.apply, consuming: [committedEntries]),
-            call(.advance, consuming: []),
+        let saved = [
+            hardState.named(.hardState), entries.named(.entries), snapshot.named(.snapshot),
+        ]
+        return [
+            call(.persist, named: .save, consuming: saved),
+            call(.send, named: .send, consuming: [messages.named(.messages)]),
+            call(.apply, named: nil, consuming: [committedEntries.named(.committedEntries)]),
+            call(.advance, named: .advance, consuming: []),
         ]
     }
 
-    private func call(_ part: LoopPhase, consuming fields: [Field]) -> Call {
+    private func call(_ part: LoopPhase, named word: PageFocus.Part?, consuming fields: [Field])
+        -> Call
+    {
         let status = CallStatus(of: part, in: loop)
         let waitsForDisk = status == .running && loop.peer.isWaitingForDisk
         let node = loop.node
         return Call(
-            name: loop.name(of: part), fields: fields, status: status,
+            name: loop.name(of: part), part: word, fields: fields, status: status,
             isCurrent: loop.currentCall == part,
             progress: waitsForDisk
                 ? loop.progress(from: node.phaseStartedAt, to: node.phaseEndsAt) : nil,

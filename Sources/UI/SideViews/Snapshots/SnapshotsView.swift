@@ -52,13 +52,16 @@ struct SnapshotsView: View {
             let hint: String = say("chart.noSnapshot", ["key": l10n.key(.proposeTen)])
             return ParagraphView(hint, .textDim).render(in: rect, on: &buffer)
         }
+        // A page is about the current stage of the newest chart.
+        let isPage: Bool = context.page?.fields.contains(.snapshots) == true && !context.isZoomed
         let shown = charts.dropFirst(min(context.offset, max(0, charts.count - 1)))
+            .prefix(isPage ? 1 : charts.count)
         // The charts that are under way share the rows.
         let share: Int = max(
             Self.minChartRows, rect.height / max(1, shown.count(where: \.isUnderWay)))
         var rest: Rect = rect
         for chart in shown where rest.height >= min(rect.height, Self.minChartRows) {
-            let view = StageChartView(chart: chart, l10n: l10n)
+            let view = StageChartView(chart: chart, l10n: l10n, marksCurrentStage: isPage)
             // The blank row after a chart can take the end of a long status.
             let rows: Int = min(share, view.height + 1)
             view.render(in: rest.prefix(rows: rows), on: &buffer)

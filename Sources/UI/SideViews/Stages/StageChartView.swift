@@ -6,6 +6,7 @@ import TerminalUI
 struct StageChartView: View {
     let chart: StageChart
     let l10n: Localizer
+    var marksCurrentStage = false
 
     private enum Width {
         static let name = 11
@@ -54,6 +55,9 @@ struct StageChartView: View {
             stage.progress == .here ? .bold : [], on: &buffer)
         if l10n.wording == .tinykv {
             pen.put(stage.kind.tinyKVName, Width.tinyKVName, style, on: &buffer)
+        }
+        if marksCurrentStage, stage.progress == .here {
+            buffer.spotlight(rect.dropLast(columns: pen.remaining))
         }
         let nodeWidth: Int = chart.stages.map { TextMetrics.width(l10n.name($0.node)) }.max() ?? 0
         pen.put(l10n.name(stage.node), nodeWidth, .textDim, on: &buffer)

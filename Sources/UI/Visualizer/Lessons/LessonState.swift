@@ -35,6 +35,8 @@ package struct LessonState: Sendable {
     var catalog = LessonCatalog()
     /// The name of the open lesson; nil outside a lesson, and for scripts that are not built in.
     package var lessonName: String?
+    /// The `# Summary:` of a script that is not built in.
+    package var summary: String?
     /// The absolute path of a script that is not built in, or a story's path.
     package var scriptPath: String?
     /// The model that was set aside when a lesson was opened; empty outside a lesson. (An array,

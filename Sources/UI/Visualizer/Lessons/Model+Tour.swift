@@ -117,7 +117,12 @@ extension Model {
     /// Starts a page with no notice over its keys, and no selection to redirect them.
     private mutating func beginTourPage(_ index: Int) {
         let player: Player = player
+        let former: PictureKind? = index == 0 ? nil : lessonState.tour?.step.picture
         lessonState.tour?.begin(step: index, in: player)
+        // The user's own choice lasts until the tour changes its picture.
+        if let picture = lessonState.tour?.step.picture, picture != former {
+            selection.pictures.ofScript = picture
+        }
         lessonState.tourBranch = history.current
         playback.isForecastShown = false
         (selectedNode, selection.isZoomed) = (nil, false)

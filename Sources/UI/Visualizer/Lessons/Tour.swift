@@ -9,6 +9,7 @@ import RaftSim
 package struct Tour: Sendable {
     struct Step: Sendable {
         let title: String?
+        let picture: PictureKind
         var claim: String?
         var condition: Condition?
         /// What to press, with the keys in brackets.
@@ -55,11 +56,14 @@ package struct Tour: Sendable {
     package init?(_ session: Session) {
         var steps: [Step] = []
         var cluster: ClusterPlan?
+        var picture = PictureKind.rows
         for line in session.lines {
             let last: Int = steps.count - 1
             switch line.command {
             case .cluster(let plan): cluster = plan
-            case .narration(.look(.focus(let focus))): steps.append(Step(title: focus.headline))
+            case .narration(.look(.picture(let chosen))): picture = chosen
+            case .narration(.look(.focus(let focus))):
+                steps.append(Step(title: focus.headline, picture: picture))
             case _ where steps.isEmpty: break
             case .narration(.say(let text)) where Tour.actions(in: text).isEmpty:
                 if steps[last].instruction.isEmpty {

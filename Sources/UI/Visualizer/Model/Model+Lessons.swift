@@ -85,6 +85,7 @@ extension Model {
         lessonState.presentation = Presentation(script)
         playback.isForecastShown = false
         beginLessonPictures()
+        followPicture(of: Presentation(script))
         resetView()
         travel(to: script.start)
     }

@@ -15,7 +15,7 @@ extension Model {
         context.detail = playback.detail
         context.showsKeys = preferences.showsKeys
         context.isFigure = preferences.isFigure
-        context.page = focusedPage.map { ($0.focus, captions.map(\.text)) }
+        context.page = focusedPage?.focus
         context.changes = playback.changes
         context.predictedLosses = playback.predictedLosses
         return context

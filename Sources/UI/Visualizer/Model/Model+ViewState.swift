@@ -36,9 +36,21 @@ extension Model {
 
     /// The headline on the screen, which is one short sentence while the cluster moves.
     func shownHeadline(_ l10n: Localizer) -> Headline {
-        func usual() -> Headline { headline(l10n, tellsNext: playback.revealsNextElection) }
+        func usual() -> Headline { self.headline(l10n, tellsNext: playback.revealsNextElection) }
         guard let commentary = playback.runningCommentary else { return usual() }
-        return CommentaryFormatter(l10n).headline(commentary, in: history, usual: usual)
+        var headline = CommentaryFormatter(l10n).headline(commentary, in: history, usual: usual)
+        if case .state = commentary, headline.more.isEmpty, waitsForFirstAction {
+            headline.more = l10n.say(
+                "tour.firstAction", ["propose": l10n.key(.propose), "crash": l10n.key(.fault)])
+        }
+        return headline
+    }
+
+    /// Whether the user's own cluster has a leader, and the user has yet to do anything to it.
+    private var waitsForFirstAction: Bool {
+        let isOwn: Bool = lessonState.script == nil && lessonState.tour == nil && !world.isObserved
+        return isOwn && preferences.showsKeys && history.journal.isEmpty
+            && world.currentLeader != nil
     }
 
     var headlineSubject: HeadlineSubject {
@@ -218,12 +230,24 @@ extension Model {
             return markingUnchecked(
                 own ?? CaptionView.pieces(of: runner.narration, in: history, arrow: glyphs.arrow))
         }
-        if arrangement == .hall, focusedPage != nil, presentation.isAtTitle {
-            // The title is in the large letters.
-            return [.init(.aside, l10n.say("caption.goesOn", ["key": l10n.key(.nextStop)]))]
+        if presentation.isAtTitle, isOnScript, let cover = cover(of: presentation.script) {
+            return cover
         }
         return isAtLessonEnd
             ? lessonState.lessonEndCaptions(l10n)
             : markingUnchecked(presentation.captions(at: history.place, arrow: glyphs.arrow, l10n))
+    }
+
+    /// What a lesson will show; nil if its script has no summary, and no hall takes its title.
+    private func cover(of script: PresentedScript) -> [CaptionView.Piece]? {
+        guard let title = script.title else { return nil }
+        let summary: CaptionView.Piece? = (lessonState.summary ?? lessonState.lesson?.summary).map {
+            CaptionView.Piece(.narration, $0)
+        }
+        guard arrangement == .hall else {
+            return summary.map { [CaptionView.Piece(.title, title), $0] }
+        }
+        // The title is in the large letters.
+        return [summary ?? .init(.aside, l10n.say("caption.goesOn", ["key": l10n.key(.nextStop)]))]
     }
 }

@@ -46,6 +46,7 @@ extension Model {
 
     /// Returns to the picture of free play, unless the user has switched pictures during the tour.
     mutating func endTourPictures() {
+        selection.pictures.ofScript = nil
         guard let own = selection.pictures.inLesson.take() else { return }
         if own != preferences.lessonPicture { selection.pictures.inFreePlay = own }
     }

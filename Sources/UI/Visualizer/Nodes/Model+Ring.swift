@@ -6,7 +6,7 @@ import TerminalUI
 
 extension Model {
     /// What a page can ask for, and a caption can refer to, that has no room beside a disc.
-    private static let fieldsOfRows: Set<PageFocus.Field> = [.progress, .values, .config]
+    private static let fieldsOfRows: Set<PageFocus.Field> = [.progress, .config, .timeline]
 
     /// Why this cluster can't be drawn as a ring on this screen, whatever pane is open.
     var reasonAgainstRing: String? {

@@ -50,7 +50,9 @@ extension Model {
         viewpoint.isMoving = playback.runningCommentary != nil
         viewpoint.revealsNextElection = playback.revealsNextElection
         viewpoint.hasProgress = lessonState.shownTour == nil
-        viewpoint.cursor.node = selectedNode
+        // A page selects a node only to open its side view, and the cursor would outshine that.
+        let isPagesOwn: Bool = selection.isPageView && focusedPage?.focus.view?.node == selectedNode
+        viewpoint.cursor.node = isPagesOwn ? nil : selectedNode
         viewpoint.cursor.indexInView = selection.logIndexInFocus(in: world)
         if selection.focus == .log {
             viewpoint.cursor.entry = selection.logCursor.map { (target, $0) }

@@ -11,15 +11,31 @@ struct BottomLine: View, ModelLocalizing {
 
     func render(in rect: Rect, on buffer: inout ScreenBuffer) {
         if let prompt = model.input.prompt {
+            buffer.fill(rect, style: .text)
             PromptView(model: model, prompt: prompt).render(in: rect, on: &buffer)
         } else if let notice = model.input.shownNotice {
-            render(notice, in: rect, on: &buffer)
+            // In the hall, a short notice leaves the status line and the clock in view.
+            let room: Rect = keysArea(in: rect)
+            let isShort: Bool = TextMetrics.width(notice.text, glyphs: model.glyphs) < room.width
+            if model.arrangement == .hall, isShort {
+                buffer.write(" \(notice.text)", notice.isError ? .noticeError : .notice, in: room)
+            } else {
+                render(notice, in: rect, on: &buffer)
+            }
         } else {
             switch hints {
-            case .text(let text): buffer.write(" \(text)", .hint, in: rect.withinMargins)
-            case let keys: KeyBar(keys, in: rect.withinMargins, model).render(on: &buffer)
+            case .text(let text): buffer.write(" \(text)", .hint, in: keysArea(in: rect))
+            case let keys: KeyBar(keys, in: keysArea(in: rect), model).render(on: &buffer)
             }
         }
+    }
+
+    /// In the hall, the status line and the clock end this row.
+    private func keysArea(in rect: Rect) -> Rect {
+        guard model.arrangement == .hall, let layout = model.layout else {
+            return rect.withinMargins
+        }
+        return StatusLine(model.pictured, layout).leaving(rect.withinMargins).dropLast(columns: 2)
     }
 
     /// The hints of the highest mode that has some.
@@ -72,6 +88,6 @@ struct BottomLine: View, ModelLocalizing {
     /// What a click on a key does.
     func target(at point: Point, in rect: Rect) -> PointerTarget? {
         guard model.input.prompt == nil, model.input.shownNotice == nil else { return nil }
-        return KeyBar(hints, in: rect.withinMargins, model).target(at: point)
+        return KeyBar(hints, in: keysArea(in: rect), model).target(at: point)
     }
 }

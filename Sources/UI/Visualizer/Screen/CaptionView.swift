@@ -29,7 +29,7 @@ package struct CaptionView: View {
     /// The number of rows reserved for captions. It is constant so that the layout does not jump.
     static func rows(_ model: Model, in size: Size) -> Int {
         guard model.lessonState.hasCaptions else { return 0 }
-        let isSmall = size.width < 100 || size.height < 30
+        let isSmall = size.width < 100 || size.height < 30 || model.arrangement == .hall
         if model.lessonState.tour != nil { return TourText.rows(on: size) }
         let rows =
             model.lessonState.presentation != nil || model.lessonState.hasNarratedCaptions

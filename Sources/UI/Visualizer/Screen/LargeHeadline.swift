@@ -9,7 +9,7 @@ struct LargeHeadline: View {
 
     /// The number of rows reserved for the headline, so that the layout does not jump.
     static func rows(on size: Size) -> Int {
-        size.height < 24 ? 0 : scale(on: size).height + (size.height < 30 ? 0 : 1)
+        size.height < 24 ? 0 : scale(on: size).height + (size.height < 36 ? 0 : 1)
     }
 
     /// Headlines are written to fit 80 columns, so all have the same size.
@@ -53,7 +53,10 @@ struct LargeHeadline: View {
         let (world, l10n) = (model.world, model.l10n)
         if world.verdict.isStopped { return ([], l10n.say("rows.ruleBroken"), .noticeError) }
         func starts(_ text: String) -> [String] {
-            [text, String(text.prefix { !":,(".contains($0) }).trimmed]
+            let heads: [String] = [":", ":,("].map { marks in
+                String(text.prefix { !marks.contains($0) }).trimmed
+            }
+            return ([text] + heads).filter { !$0.isEmpty }
         }
         let presentation = model.isOnScript ? model.lessonState.presentation : nil
         var own = [model.tourTitle ?? model.focusedPage?.focus.headline].compactMap(\.self)
@@ -71,9 +74,10 @@ struct LargeHeadline: View {
         }
         // The news is about the last event, which is seldom what a caption is about.
         if own.isEmpty, let presentation, presentation.script.hasPages,
-            presentation.isAtStop || presentation.script.extent == nil
+            presentation.isAtStop || presentation.script.extent == nil,
+            let title = presentation.script.title
         {
-            return (presentation.script.title.map(starts) ?? [], "", .text)
+            return (starts(title), "", .text)
         }
         let state =
             world.currentLeader.map { l10n.say("rows.leads", ["node": $0]) }

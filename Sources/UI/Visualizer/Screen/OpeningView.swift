@@ -37,7 +37,7 @@ struct OpeningView {
         guard model.isOpening, let table = layout.table, model.selection.focus == .nodes,
             layout.legend.isEmpty, CardView(in: model) == nil
         else { return nil }
-        let top: Int = max(table.maxY, layout.status.maxY)
+        let top: Int = max(table.maxY, layout.status == layout.clockRow ? 0 : layout.status.maxY)
         area = Rect(x: table.x, y: top, width: table.width, height: layout.bottom.y - top)
         let inside: Rect = area.withinMargins.inset(columns: 1)
         buttons = Self.buttons(in: model)

@@ -75,9 +75,9 @@ struct PanesView: ModelLocalizing {
     /// Draws what stands between the panes. None of it is cached.
     private func renderFrame(symbols: Set<LegendSymbol>, on buffer: inout ScreenBuffer) {
         status.render(on: &buffer)
-        // A lesson, a hall and a figure have no names, but often no timeline either.
+        // A lesson and a figure have no names, but often no timeline either.
         let isDividerFree: Bool =
-            layout.ring != nil || layout.rect(of: .time) != layout.divider && !isFreePlay
+            layout.ring != nil || layout.rect(of: .time) != layout.divider && isGuided
         var legendRoom: Rect = status.leaving(layout.divider).dropLast(columns: 1)
             .prefix(rows: isDividerFree ? 1 : 0)
         if !layout.viewNames.isEmpty {
@@ -89,15 +89,16 @@ struct PanesView: ModelLocalizing {
             LegendView(of: picture, drawn: symbols, model)
                 .render(layout, room: legendRoom, on: &buffer)
         }
-        if layout.status == layout.top { renderPageHeadline(on: &buffer) }
+        if layout.status == layout.clockRow { renderPageHeadline(on: &buffer) }
         if layout.arrangement == .onePane {
             TabLine(model: model, layout: layout).render(in: layout.tabs, on: &buffer)
         }
     }
 
-    private var isFreePlay: Bool {
-        let isGuided: Bool = model.isPresenting || model.lessonState.tour != nil
-        return !isGuided && !model.preferences.isExport && layout.arrangement != .hall
+    /// Whether it is a lesson, the tour or an export, outside the hall.
+    private var isGuided: Bool {
+        let isLesson: Bool = model.isPresenting || model.lessonState.tour != nil
+        return (isLesson || model.preferences.isExport) && layout.arrangement != .hall
     }
 
     /// Above a lesson's caption, the clock's row has the page's headline. A hall has it in large
@@ -106,7 +107,7 @@ struct PanesView: ModelLocalizing {
         guard model.isOnScript, layout.arrangement != .hall,
             let headline = model.focusedPage?.focus.headline
         else { return }
-        buffer.write(" \(headline)", .text, .bold, in: status.leaving(layout.top))
+        buffer.write(" \(headline)", .text, .bold, in: status.leaving(layout.clockRow))
     }
 
     /// The note of the pane that has the views' names in place of a title.
@@ -137,7 +138,10 @@ struct PanesView: ModelLocalizing {
             model.pane(of: .snapshots, offset: model.selection.snapshotsOffset).render(
                 in: inside, on: &buffer)
         case .history where card != nil: card?.render(in: inside, on: &buffer)
-        case .history: HistoryView(present, layout).render(in: inside, on: &buffer)
+        case .history:
+            HistoryView(present, layout).render(in: inside, on: &buffer)
+            let isBackground: Bool = model.focusedPage != nil && model.selection.focus == .nodes
+            if isBackground, model.isOnScript { buffer.recede(inside) }
         case .why: why?.render(in: inside, on: &buffer)
         case .invariants: InvariantsView(model: model).render(in: inside, on: &buffer)
         }

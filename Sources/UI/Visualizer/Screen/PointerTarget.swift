@@ -28,6 +28,10 @@ extension RootView {
     func target(at point: Point) -> PointerTarget? {
         guard let layout = model.layout else { return nil }
         let opening = OpeningView(model, layout)
+        if ClockView(model: model).area(in: layout.clockRow).contains(point) {
+            return .action(
+                model.isPresenting || model.lessonState.shownTour != nil ? .nextStop : .playOrPause)
+        }
         if layout.bottom.contains(point) {
             return BottomLine(model: model, isOpening: opening?.offersKeys == true)
                 .target(at: point, in: layout.bottom)
@@ -39,10 +43,6 @@ extension RootView {
             let name = ViewNames(model, in: layout.viewNames).target(at: point)
         {
             return name
-        }
-        if ClockView(model: model).area(in: layout.top).contains(point) {
-            return .action(
-                model.isPresenting || model.lessonState.shownTour != nil ? .nextStop : .playOrPause)
         }
         if layout.tabs.contains(point) {
             let tabs = TabLine(model: model, layout: layout).tabs(in: layout.tabs)

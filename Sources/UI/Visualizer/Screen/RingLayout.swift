@@ -27,7 +27,7 @@ struct RingLayout {
     private static let figureRows = 27
 
     /// - Returns: nil if the pane doesn't fit beside the ring, or a caption leaves it no room.
-    init?(in body: Rect, hasStatus: Bool, _ needs: ScreenNeeds) {
+    init?(in body: Rect, hasStatus: Bool, hasLegend: Bool, _ needs: ScreenNeeds) {
         let name: PaneName? = Self.openPane(needs)
         guard !needs.isZoomed || needs.focus == .nodes else { return nil }
         // A figure has rows to spare, so its pane is below the ring.
@@ -37,7 +37,8 @@ struct RingLayout {
         let hasPaneBeside: Bool = name != nil && !isBelow
         let extra: Int =
             hasPaneBeside ? Self.leastPaneRows : needs.hasFullLegend ? Self.fullLegendRows : 0
-        let footer: Int = (hasStatus ? 1 : 0) + (extra == 0 ? 1 : 0)
+        let legendRows: Int = hasLegend && extra == 0 ? 1 : 0
+        let footer: Int = (hasStatus ? 1 : 0) + legendRows
         let inside: Rect = area.withinMargins.inset(columns: 1)
         guard
             let plan = RingPlan(
@@ -50,13 +51,13 @@ struct RingLayout {
         // Panes and the status line leave a blank column on each side by themselves.
         let column = Rect(
             x: plan.logs.x - 1, y: plan.belowLogs.y, width: plan.logs.width + 2,
-            height: plan.belowLogs.height + footer)
-        let free: Rect = column.dropLast(rows: footer)
+            height: area.maxY - plan.belowLogs.y)
+        let free: Rect = column.prefix(rows: plan.belowLogs.height)
         if let name, hasPaneBeside, free.width < Self.leastColumns(of: name, needs) { return nil }
         let paneArea: Rect = isBelow ? body.withinMargins.below(area) : free
         pane = name.map { ($0, paneArea) }
         legend = free.suffix(rows: extra == Self.fullLegendRows ? free.height - 1 : 0)
-        briefLegend = column.below(free).prefix(rows: extra == 0 ? 1 : 0)
+        briefLegend = column.suffix(rows: footer).prefix(rows: legendRows)
         status = column.suffix(rows: hasStatus ? 1 : 0)
     }
 

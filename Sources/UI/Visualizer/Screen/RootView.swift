@@ -31,10 +31,10 @@ package struct RootView: View {
         let opening = OpeningView(model, layout)
         opening?.render(hasTints: model.hasTints, on: &buffer)
         let clock = ClockView(model: model)
-        let clockColumns: Int = layout.captions.y == layout.top.y ? clock.reservedColumns : 0
+        let clockColumns: Int = layout.captions.y == layout.clockRow.y ? clock.reservedColumns : 0
         HeadlineView(model: model.pictured, clockColumns: clockColumns)
             .render(in: layout.captions, on: &buffer)
-        if !model.preferences.isFigure { clock.render(in: layout.top, on: &buffer) }
+        if !model.preferences.isFigure { clock.render(in: layout.clockRow, on: &buffer) }
         if layout.arrangement == .hall {
             LargeHeadline(model: model.pictured).render(in: layout.largeHeadline, on: &buffer)
             LargeHeadline.brighten(in: rect, on: &buffer)

@@ -43,6 +43,11 @@ struct RowPlan {
         let isForTimeline: Bool = needs.wantsTimeline == true && needs.isTableFocused
         let keptRows: Int = isStill || isForTimeline ? 0 : budget.rowsToKeep
         hasDivider = hasStatus || below > keptRows
+        if arrangement == .hall, budget.isTableAlone {
+            // A wall that comes or goes must not move the first card.
+            let withoutWalls: Int = below + needs.groups - 1
+            rowsAboveTable = max(0, min(below - (isForTimeline ? 1 : 0), (withoutWalls - 1) / 2))
+        }
         guard metrics.lines == usualLines, !budget.isTableAlone, !needs.isFigure else { return }
 
         let spare: Int = budget.spareRows(lines: usualLines) - (hasStatus ? 0 : 1)

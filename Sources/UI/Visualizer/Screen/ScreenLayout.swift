@@ -13,8 +13,8 @@ import TerminalUI
 ///     History, or a pane
 ///     keys
 ///
-/// Captions and large letters need their whole rows. The clock then has a row above them, which it
-/// shares with the status line.
+/// Captions need their whole rows. The clock then has a row above them, which it shares with the
+/// status line. In the hall, those two share the keys' row, so that the picture gets all the rest.
 package struct ScreenLayout: Sendable {
     /// A pane and its rectangle, including its title.
     package struct Slot: Hashable, Sendable {
@@ -31,14 +31,14 @@ package struct ScreenLayout: Sendable {
     }
 
     package let arrangement: Arrangement
-    /// The first row, which ends with the clock.
-    let top: Rect
+    /// The row that ends with the clock.
+    let clockRow: Rect
     let largeHeadline: Rect
     /// The text to read first. In the `hall` arrangement it is below the large letters.
     package let captions: Rect
     /// The row of pane names, used when one pane is shown at a time.
     package let tabs: Rect
-    /// The row that ends with the status line: `top` or `divider`.
+    /// The row that ends with the status line: `clockRow` or `divider`.
     package private(set) var status: Rect
     /// The row between the table and the pane below it. It may have the one-row timeline.
     private(set) var divider: Rect
@@ -76,15 +76,17 @@ package struct ScreenLayout: Sendable {
         let nothing: Rect = frame.prefix(rows: 0)
         let hasTabs: Bool = arrangement == .onePane
         let hasCaptions: Bool = needs.captionRows > 0 && !needs.isTour && !needs.isFigure
-        let hasClockRow: Bool = hasCaptions || hasTabs || arrangement == .hall
-        let letterRows: Int = arrangement == .hall ? Self.largeLetterRows(on: screen, needs) : 0
+        let isHall: Bool = arrangement == .hall
+        let hasClockRow: Bool = hasCaptions || hasTabs || isHall
+        let letterRows: Int = isHall ? Self.largeLetterRows(on: screen, needs) : 0
         let headlineRows: Int = screen.height >= Heights.screenWithHeadline ? Heights.headline : 0
-        top = frame.row(0)
-        largeHeadline = frame.dropFirst(rows: hasClockRow ? 1 : 0).prefix(rows: letterRows)
+        clockRow = frame.row(isHall ? screen.height - 1 : 0)
+        largeHeadline = frame.dropFirst(rows: hasClockRow && !isHall ? 1 : 0).prefix(
+            rows: letterRows)
         captions = frame.below(largeHeadline).prefix(rows: max(needs.captionRows, headlineRows))
         tabs = frame.below(captions).prefix(rows: hasTabs ? 1 : 0)
         bottom = screen.row(screen.height - 1)
-        status = top
+        status = clockRow
         divider = nothing
         viewNames = nothing
         legend = nothing
@@ -96,7 +98,9 @@ package struct ScreenLayout: Sendable {
             needs)
         metrics = plan.metrics
         let isTall: Bool = screen.height >= RowPlan.tallScreen
-        if needs.wantsRing, let ring = RingLayout(in: body, hasStatus: !hasClockRow, needs) {
+        if needs.wantsRing,
+            let ring = RingLayout(in: body, hasStatus: !hasClockRow, hasLegend: !isHall, needs)
+        {
             place(ring, needs)
             return
         }

@@ -79,5 +79,9 @@ extension ScreenNeeds {
         wantsTimeline = page?.shows(.timeline) ?? (isFigure || isTour ? false : nil)
         wantsRing = model.wantsRing
         sideDiagram = model.selection.side.diagramSize(in: model.world)
+        guard hasPageView,
+            let rows = model.selection.side.pageRows(of: model.target, in: model.world, model.l10n)
+        else { return }
+        sideDiagram = sideDiagram.map { Size(width: $0.width, height: rows) }
     }
 }

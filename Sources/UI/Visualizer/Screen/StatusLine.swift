@@ -29,11 +29,21 @@ struct StatusLine: ModelLocalizing {
         case warning, leadership, majority, position, limit, speed, cluster, recording
     }
 
+    /// In the hall, it leaves the first key and help their room.
+    private static let columnsForKeys = 32
+
     init(_ model: Model, _ layout: ScreenLayout) {
         _model = Shared(wrappedValue: model)
         self.layout = layout
-        let clock: Int = layout.status == layout.top ? ClockView(model: model).reservedColumns : 0
+        let clock: Int =
+            layout.status == layout.clockRow ? ClockView(model: model).reservedColumns : 0
+        let isHall: Bool = layout.arrangement == .hall
         room = layout.status.inset(columns: 1).dropLast(columns: clock)
+            .dropFirst(columns: isHall ? Self.columnsForKeys : 0)
+        guard !isHall else {
+            line = fit(warnings + leadership + majority)
+            return
+        }
         line = fit(warnings + leadership + cluster + majority + position + speed + minorParts)
     }
 
@@ -182,9 +192,7 @@ struct StatusLine: ModelLocalizing {
             parts.append(Part(forms: [say("status.on", ["name": name])], place: .position))
         }
         // The layouts with more panes are for debugging, where `goto` needs step numbers.
-        if model.arrangement != .rows, model.arrangement != .hall,
-            model.lessonState.presentation == nil
-        {
+        if model.arrangement != .rows, model.lessonState.presentation == nil {
             let steps = say(
                 "status.step",
                 ["stepCount": history.stepCount, "tipStepCount": history.tipStepCount])

@@ -18,7 +18,7 @@ def has_a_committed_rival(s: Sentence, truth: Truth) -> bool:
     return truth.is_lost(described_node(s, truth).last)
 
 
-@claim("wire.progress", "wire.labProgress")
+@claim("wire.progress", "wire.labProgress", "wire.onlyNext", "wire.labOnlyNext")
 def leader_has_these_indexes(s: Sentence, truth: Truth) -> bool:
     if s.answer.question != "export":
         raise CannotJudge
@@ -27,7 +27,7 @@ def leader_has_these_indexes(s: Sentence, truth: Truth) -> bool:
     if len(leaders) != 1 or s.subject not in leaders[0].progress:
         return False
     progress = leaders[0].progress[s.subject]
-    return (s["match"], s["next"]) == (progress["match"], progress["next"])
+    return all(s[name] == progress[name] for name in ("match", "next") if name in s)
 
 
 @claim("ballot.notVoter")

@@ -18,6 +18,7 @@ narrates("playback.splitVote", "termLost", "term")
 narrates("playback.deletes", "conflictTruncated", "node index=through")
 narrates("playback.commits", "commitAdvanced", "node")
 narrates("playback.deletesSome", "conflictTruncated", "node")
+narrates("playback.skips", "requestSkipped", "node")
 narrates("playback.accepts", "appendAccepted", "node leader")
 narrates("playback.holdsBack", "commitHeldBack", "node")
 

@@ -94,7 +94,7 @@ struct DiagramWriter {
     }
 }
 
-/// A violation, or else who leads. Explaining the picture is left to the author.
+/// A violation, the page's own headline, or else who leads.
 struct DiagramHeadline {
     let text: String
     let detail: String?
@@ -107,7 +107,7 @@ struct DiagramHeadline {
             detail = headline.more
             return
         }
-        text = Self.leadership(in: world, l10n)
+        text = scene.pageHeadline ?? Self.leadership(in: world, l10n)
         detail = scene.quorum.map { Self.majority(of: $0, l10n) }
     }
 
