@@ -192,3 +192,29 @@ def test_an_article_changes_its_format(program: Program, folder: Path, is_edited
     again = export(program, "--markdown", article)
     assert "page-" not in again.stdout + again.stderr
     assert sorted(path.stem for path in folder.glob("a-figures/*.png")) == ["page-01", "page-02"]
+
+
+def test_another_encoder_is_used_and_a_missing_one_is_found_early(
+    program: Program, folder: Path
+) -> None:
+    def ffmpeg(encoder: str) -> str:
+        return f'case "$*" in *-encoders*) echo " V {encoder}";; *) echo "$*" >&2; exit 1;; esac'
+
+    options = (*SMALL, "--film", folder / "a.mp4")
+    path = path_with(folder, "rsvg-convert", ffmpeg=ffmpeg("libopenh264"))
+    assert "-c:v libopenh264" in export(program, *options, PATH=path).stderr
+    shutil.rmtree(path)
+    path = path_with(folder, ffmpeg=ffmpeg("mpeg4"), rsvg_convert="exit 1")
+    assert "no H.264 encoder" in export(program, *options, PATH=path).stderr
+
+
+def test_a_ladder_that_is_too_tall_says_what_to_do(program: Program, folder: Path) -> None:
+    result = program.run("export", "figure-7", "--ladder", "--png", folder / "a.png")
+    assert result.code == 2 and "--from" in result.stderr
+
+
+def test_a_name_without_a_font_gets_a_warning(program: Program, folder: Path) -> None:
+    path = path_with(folder, "rsvg-convert", fc_list="echo 20-33ff")
+    script = "raftarium 1\ncluster nodes=2 names=北京,上海\n"
+    said = export(program, "--png", folder / "a.png", script=script, PATH=path).stderr
+    assert "京" in said and "fonts-noto-cjk" in said

@@ -33,6 +33,9 @@ struct PageCamera {
             showing: SessionRunner(history: history), size: settings.size, glyphs: settings.glyphs)
         model.setCatalog(script.catalog)
         model.preferences.hasTints = settings.hasTints
+        model.preferences.hasHeadlines = settings.hasHeadlines
+        model.preferences.film = settings.film
+        if settings.film != nil { model.preferences.layout = .hall }
         if script.hasEventCaptions || pages.allSatisfy(\.captions.isEmpty) {
             model.preferPicture(option: nil, setting: settings.uncaptionedPicture)
         }

@@ -41,7 +41,9 @@ package struct MessageKey: Hashable, Sendable, ExpressibleByStringLiteral, Custo
         ],
         "breach": ["nobody"],
         "card": ["entry", "received", "replaces"],
-        "cli.export": ["twoArticles", "staleDescriptions", "otherTitle", "rewordedCaption"],
+        "cli.export": [
+            "twoArticles", "staleDescriptions", "otherTitle", "rewordedCaption", "noFont",
+        ],
         "cli.file": ["notSimulated"],
         "cli.look": ["bookmark"],
         "cli.themes": ["roleColors"],
@@ -200,7 +202,7 @@ package struct MessageKey: Hashable, Sendable, ExpressibleByStringLiteral, Custo
             "needsTime", "wires",
         ],
         "transfer": ["short"],
-        "whatIf": ["noMessage"],
+        "whatIf": ["noMessage", "listSoFar", "moreLater"],
         "why": [
             "noneCanWin", "votesAreSplit", "becauseTermWasLost", "theVotesWereSplit",
             "nobodyCanWin",

@@ -28,16 +28,16 @@ struct LogList: Localizing {
         self.area = area
         self.form = form
         let longest: Int = scene.nodes.map { TextMetrics.width(scene.l10n.name($0.id)) }.max() ?? 0
-        nameWidth = min(longest, area.width / 6)
-        let isRoomy: Bool = form == .roomy
-        let start: Int = area.x + (isRoomy ? nameWidth + 2 : 0)
+        nameWidth = min(longest, area.width / 4)
+        let isBesideValues: Bool = form == .roomy
+        let start: Int = area.x + (isBesideValues ? nameWidth + 2 : 0)
         // A log may run below the first heading, up to the digits of its column.
         let digits: Int = max(2, String(scene.lastIndex).count)
         let indexes: Int =
             Self.headings(scene).last.map { TextMetrics.width($0.name) + digits + 3 } ?? 0
-        limit = area.maxX - (isRoomy ? indexes : 0)
+        limit = area.maxX - (isBesideValues ? indexes : 0)
         let room: Int = limit - start
-        let needs = LogNeeds(of: scene.nodes, in: scene, isTall: isRoomy, cellSize: .tight)
+        let needs = LogNeeds(of: scene.nodes, in: scene, isTall: isBesideValues, cellSize: .tight)
         axis = LogAxis(needs, from: start, room: LogAxis.Room(usual: room, utmost: room))
     }
 
@@ -56,7 +56,7 @@ struct LogList: Localizing {
     }
 
     private var indexesStart: Int {
-        indexColumns.last.map { $0.end - TextMetrics.width($0.name) } ?? area.maxX
+        indexColumns.last.map { $0.end - max(2, String(scene.lastIndex).count) - 1 } ?? area.maxX
     }
 
     // MARK: Places
@@ -95,6 +95,8 @@ struct LogList: Localizing {
     // MARK: Drawing
 
     func draw(on canvas: inout Canvas) {
+        // The discs have the names, so a page about an election needs no list.
+        guard scene.lastIndex > 0 || !isRoomy || !indexColumns.isEmpty else { return }
         let rulerRow: Int = area.y + LogListForm.headings - 1
         for column in indexColumns { canvas.put(column.name, before: column.end, area.y, .textDim) }
         LogRuler(scene, axis).draw(atRow: rulerRow, on: &canvas)
@@ -141,7 +143,9 @@ struct LogList: Localizing {
     ) {
         let start: Int = area.x + nameWidth + 1
         let term: String = "t" + (node.values[.term]?.text(l10n) ?? "")
-        let room: Int = min("stale LEADER".count, indexesStart - start - canvas.width(term) - 1)
+        // All terms stand in one column.
+        let digits: Int = String(scene.nodes.compactMap(\.status.term).max() ?? 0).count
+        let room: Int = max(0, min("stale LEADER".count, indexesStart - start - digits - 3))
         let forms: [String] = node.isFrozen ? node.role.frozenRole : node.role.forms
         let ink: Ink = node.status.isUp ? color == .text ? .soft : color : Ink(.roleDown)
         canvas.put(TextMetrics.fitting(forms, columns: room, glyphs: scene.glyphs), start, y, ink)

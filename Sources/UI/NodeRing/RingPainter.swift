@@ -20,9 +20,8 @@ struct RingPainter: Localizing {
     private struct DeadEnd {
         let lane: Segment
         let distance: Double
-        let style: StyleRole
-        /// The longest first.
-        let labels: [String]
+        /// The node that a cut link leads to; nil at a wall.
+        var cutTo: NodeID?
     }
 
     func draw(on canvas: inout Canvas) {
@@ -30,8 +29,9 @@ struct RingPainter: Localizing {
         let deadEnds: [DeadEnd] = cuts + losses
         var dots = DotLayer(in: seating.area)
         for end in deadEnds {
-            let spacing: Double = end.style == .linkCut ? Self.spacing.trail : Self.spacing.faint
-            dots.add(end.lane, to: end.distance, spacing: spacing, end.style)
+            let isCut: Bool = end.cutTo != nil
+            let spacing: Double = isCut ? Self.spacing.trail : Self.spacing.faint
+            dots.add(end.lane, to: end.distance, spacing: spacing, isCut ? .linkCut : .border)
         }
         for placed in ring.pills.reversed() { addTrail(of: placed, to: &dots) }
         for fence in ring.fences { add(fence, to: &dots) }
@@ -41,7 +41,7 @@ struct RingPainter: Localizing {
         for caption in ring.captions { canvas.put(caption.text, caption.area.x, caption.area.y) }
         for placed in ring.pills { placed.pill.draw(at: placed.area.origin, on: &canvas) }
         for end in deadEnds { drawCross(of: end, on: &canvas) }
-        nameSpeaker(on: &canvas)
+        nameSpeakers(on: &canvas)
         nameWalls(on: &canvas)
         nameCall(on: &canvas)
     }
@@ -71,24 +71,34 @@ struct RingPainter: Localizing {
         put(ring.traffic.callNames, around: places, .dim, on: &canvas)
     }
 
-    /// Says whose messages are drawn, in a corner that no link crosses.
-    private func nameSpeaker(on canvas: inout Canvas) {
-        guard let speaker = ring.traffic.onlySpeaker else { return }
-        let ink = Ink(scene.roleFill(of: scene[speaker])?.style ?? .textDim)
-        let room: Int = seating.area.maxX - seating.footprint(of: NodeID(1)).maxX - 1
-        let sentence: String = say("ring.only", ["node": speaker])
-        let lines: [String] = TextMetrics.wrap(sentence, columns: room, glyphs: scene.glyphs)
-        for (y, line) in zip(seating.area.y..., lines) {
-            canvas.putApart(line, seating.area.maxX - canvas.width(line), y, ink)
+    /// Says whose messages are drawn, in the first corner that has room, or else in the middle.
+    private func nameSpeakers(on canvas: inout Canvas) {
+        let speakers: NodeSet = ring.traffic.onlySpeakers
+        guard let first = speakers.first else { return }
+        let color: StyleRole? = speakers.count == 1 ? scene.roleFill(of: scene[first])?.style : nil
+        let sentence: String = say(
+            "ring.only", count: speakers.count, ["nodes": l10n.names(speakers)])
+        let room: Rect = seating.area.dropLast(columns: 1)
+        let width: Int = canvas.width(sentence)
+        let corners: [Vector] = [room.y, room.maxY - 1].flatMap { y in
+            [room.maxX - width - 1, room.x].map {
+                Vector(Point(x: $0, y: y)) + Vector(Double(width - 1) / 2, 0)
+            }
         }
+        let middles: [Vector] = [1, -1, 2, -2, 3, -3].map {
+            seating.middle + Vector(0, $0 * Vector.rowHeight)
+        }
+        put([sentence], around: corners + middles, Ink(color ?? .textDim), on: &canvas)
     }
 
     // MARK: Walls and cuts
 
     private func add(_ fence: Fence, to dots: inout DotLayer) {
         for segment in fence.segments {
-            let aside: Vector = segment.direction.rightward * (DotLayer.pitch / 2)
-            for offset in [aside, aside * -1] {
+            // It has to look solid from the back of a hall, and unlike a timer.
+            for offset in [-1, -0.5, 0, 0.5, 1].map({
+                segment.direction.rightward * ($0 * DotLayer.pitch)
+            }) {
                 let line = Segment(start: segment.start + offset, end: segment.end + offset)
                 dots.add(line, to: line.length, spacing: DotLayer.pitch / 2, .linkCut)
             }
@@ -96,30 +106,48 @@ struct RingPainter: Localizing {
     }
 
     private func nameWalls(on canvas: inout Canvas) {
-        guard let wall = ring.fences.first?.segments.first else { return }
+        let alongWalls: [[Vector]] = ring.fences.map { places(along: $0.segments[0]) }
+        put(
+            [say("band.name")], around: alongWalls.flatMap(\.self), Ink(.linkCut, .bold),
+            on: &canvas)
+        for (fence, places) in zip(ring.fences, alongWalls) {
+            let inside: NodeSet? = scene.connectedGroups.first {
+                fence.inside.subtracting($0).isEmpty
+            }
+            // Beyond one of several fences, there is more than one side.
+            let outside: NodeSet? =
+                ring.fences.count == 1 ? seating.nodes.subtracting(fence.inside) : nil
+            for case (let side?, let sign) in [(inside, -1.0), (outside, 1.0)] {
+                // The last form is only a number.
+                guard let text = scene.voters(on: side).dropLast().last else { continue }
+                let aside: Vector = fence.wall.direction.rightward * sign
+                let clearance: Double = abs(aside.x) * Double(canvas.width(text)) / 2 + 3
+                let own: [Vector] = places.dropLast(places.count / 5).reversed().map {
+                    $0 + aside * clearance
+                }.filter { place in
+                    guard let node = side.first(where: { fence.inside.contains($0) == (sign < 0) })
+                    else { return false }
+                    // A fence bends, so a place beside its wall may be beyond one of its ends.
+                    let way = Segment(start: seating.center(of: node), end: place)
+                    return !fence.segments.contains { way.crossing($0) != nil }
+                }
+                put([text], around: own, .dim, on: &canvas)
+            }
+        }
+    }
+
+    /// From the top down.
+    private func places(along wall: Segment) -> [Vector] {
         let ends: [Vector] = [wall.start, wall.end].sorted { $0.y < $1.y }
         let down = Segment(start: ends[0], end: ends[1])
-        let places: [Vector] = stride(from: 0, through: down.length, by: 1).map(down.point)
-        put([say("band.name")], around: places, Ink(.linkCut, .bold), on: &canvas)
-        guard let fence = ring.fences.first, fence.segments.count == 1 else { return }
-        let outside: NodeSet = seating.nodes.subtracting(fence.inside)
-        for (side, sign) in [(fence.inside, -1.0), (outside, 1.0)] {
-            // The last form is only a number.
-            guard let text = scene.voters(on: side).dropLast().last else { continue }
-            let aside: Vector = wall.direction.rightward * sign
-            let clearance: Double = abs(aside.x) * Double(canvas.width(text)) / 2 + 3
-            put([text], around: places.reversed().map { $0 + aside * clearance }, .dim, on: &canvas)
-        }
+        return stride(from: 0, through: down.length, by: 1).map(down.point)
     }
 
     /// A cut link within a side is a stub from the node that can't send.
     private var cuts: [DeadEnd] {
         ring.traffic.cuts.map { cut in
             let lane: Segment = seating.lane(from: cut.from, to: cut.to)
-            let cross = String(scene.glyphs.times)
-            return DeadEnd(
-                lane: lane, distance: min(lane.length / 3, 6), style: .linkCut,
-                labels: ["\(cross) " + say("ring.cutTo", ["node": cut.to]), cross])
+            return DeadEnd(lane: lane, distance: min(lane.length / 3, 6), cutTo: cut.to)
         }
     }
 
@@ -128,16 +156,17 @@ struct RingPainter: Localizing {
             let lane: Segment = seating.lane(from: loss.from, to: loss.to)
             guard let distance = ring.fences.flatMap(\.segments).compactMap(lane.crossing).min()
             else { return nil }
-            return DeadEnd(
-                lane: lane, distance: distance, style: .border, labels: [String(scene.glyphs.times)]
-            )
+            return DeadEnd(lane: lane, distance: distance)
         }
     }
 
     private func drawCross(of end: DeadEnd, on canvas: inout Canvas) {
-        let places: [Vector] = [0, 1.5, 3].map { end.lane.point(at: end.distance + $0) }
-        let own: [Vector] = end.labels.count > 1 ? places : [places[0]]
-        put(end.labels, around: own, Ink(.linkCut, .bold), on: &canvas)
+        let cross = String(scene.glyphs.times)
+        let named: [String] =
+            end.cutTo.map { ["\(cross) " + say("ring.cutTo", ["node": $0])] } ?? []
+        let slides: [Double] = end.cutTo == nil ? [0] : [0, 1.5, 3]
+        let places: [Vector] = slides.map { end.lane.point(at: end.distance + $0) }
+        put(named + [cross], around: places, Ink(.linkCut, .bold), on: &canvas)
     }
 
     /// Writes the longest form that has room, centered on the first place at which it has.
@@ -151,7 +180,10 @@ struct RingPainter: Localizing {
                 let area = Rect(x: start.x, y: start.y, width: width, height: 1)
                 let isOnMessage: Bool = ring.pills.contains { $0.area.overlaps(area) }
                 let isBesideLogs: Bool = area.maxX > seating.area.maxX - 2
-                guard !isOnMessage, !isBesideLogs,
+                let around = Rect(x: area.x, y: area.y - 1, width: width, height: 3)
+                let isBesideCaption: Bool =
+                    width > 1 && ring.captions.contains { $0.area.overlaps(around) }
+                guard !isOnMessage, !isBesideLogs, !isBesideCaption,
                     seating.isClear(area, ofDiscsWith: seating.size.reach)
                 else {
                     continue

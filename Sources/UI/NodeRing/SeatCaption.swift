@@ -57,7 +57,7 @@ struct SeatCaption: Localizing {
         node.failure == nil ? [] : [line(forms("card.violated"), Ink(.noticeError, .bold))]
     }
 
-    /// The list of logs names every role, so this only helps the eye.
+    /// Beside small discs, the list of logs names every role, so this only helps the eye.
     private var role: [Line] {
         if node.isFrozen { return [line(forms("nodes.frozen"), .soft, isMinor: size.height == 1)] }
         guard !isRoleShown, node.status.role != .follower else { return [] }
@@ -99,17 +99,20 @@ struct SeatCaption: Localizing {
         guard node.status.role == .follower else {
             return scene.isFocused && tally.isEmpty ? [line([text], .soft)] : []
         }
-        if let style = scene.styleOfCandidate(backedBy: node) { return [line([text], Ink(style))] }
+        if let style = scene.styleOfCandidate(backedBy: node) {
+            let saving: [String] = scene.isSavingVote(node) ? forms("ring.savingVote") : []
+            return [line([text], Ink(style)), line(saving, .dim, isMinor: true)]
+        }
         return scene.isFocused ? [line([text], .text)] : []
     }
 
-    /// A page that is about the timers has their numbers.
+    /// A selected node, and a page that is about the timers, have their numbers.
     private var timer: [Line] {
         guard let timer = node.timer, timer.isElection else { return [] }
         if timer.isWaiting {
             return [line(forms("manual.ranOut", ["key": l10n.key(.campaign)]), .soft)]
         }
-        guard scene.isFocused, !scene.isMoving else { return [] }
+        guard scene.isFocused || scene.cursor.node == node.id, !scene.isMoving else { return [] }
         let ink: Ink = scene.styleOfFirstTimer(at: node).map { Ink($0, [.solid, .bold]) } ?? .soft
         return [line([timer.text(l10n)], ink)]
     }
@@ -129,8 +132,11 @@ struct SeatCaption: Localizing {
 
     private var side: [Line] {
         guard !partners.isEmpty else { return [] }
-        let names: String = l10n.names(partners, most: 2)
-        return [line(forms("ring.partners", ["nodes": names]), Ink(.linkCut))]
+        let lists: [String] = [l10n.names(partners, most: 2), l10n.list(partners)]
+        let named: [String] = (partners.count > 2 ? lists.reversed() : lists).flatMap {
+            forms("ring.partners", ["nodes": $0])
+        }
+        return [line(named, Ink(.linkCut))]
     }
 
     private var request: [Line] {

@@ -20,6 +20,10 @@ package struct NodeLook {
         if node.failure != nil {
             ground = Ink(.logConflict, .bright)
             plate = nil
+        } else if isReceded, node.status.role == .leader, hasTints {
+            // Who leads must be seen even on a page that is about other nodes.
+            ground = Ink(.roleLeader, .pale)
+            plate = nil
         } else if isGray || node.isFrozen {
             ground = Ink(.border, .pale)
             plate = .border

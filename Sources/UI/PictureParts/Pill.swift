@@ -77,7 +77,7 @@ package struct Pill {
         let arrow: Character =
             packet.state == .flying ? heading.arrow : Self.tip(packet, heading, glyphs)
         let words: String = heading.isLeftward ? "\(arrow) \(text)" : "\(text) \(arrow)"
-        label = packet.isRoutine ? words : " \(words) "
+        label = packet.isEmphatic ? " \(words) " : words
         width = TextMetrics.width(label, glyphs: glyphs)
     }
 
@@ -109,7 +109,7 @@ package struct Pill {
     private var labelInk: Ink {
         if packet.isSelected { return .cursor }
         let color = Ink(packet.style)
-        guard !packet.isRoutine, !packet.isReceded else { return color }
+        guard packet.isEmphatic else { return color }
         guard look != .plain, packet.style != .textDim else { return color.bold }
         return color.with(.bright).bold
     }

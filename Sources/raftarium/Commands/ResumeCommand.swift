@@ -62,6 +62,12 @@ struct ResumeCommand: ParsableCommand {
             isContinued: true, commands: source.session.lines.count, bytes: source.text.count)
         var model = Model(runner: walkthrough.runner, otherwise: ClusterSetup())
         try model.offerLibrary()
+        if appearance.picture == nil { model.continueWithLastPicture() }
+        if let bookmark = folder.bookmark, let caption = bookmark.caption,
+            TextFile.isSame(bookmark.recording, asAnyOf: [url.path])
+        {
+            model.revisit(page: caption)
+        }
         let recording = file ?? RecordingFile(new: folder.newRecording())
         let (name, copy) = (url.lastPathComponent, recording.url.lastPathComponent)
         let engine = model.world.setup.engine

@@ -73,7 +73,6 @@ struct WatchCommand: ParsableCommand, ValidatedCommand {
         if source == nil { try appearance.checkTerminal() }
         var model = try makeModel()
         model.preferences.rules = rules
-        model.nameRecording(record)
         try model.offerLibrary()
         if isTour { model.startTour() }
         if let from, let chapters = model.begin(at: from), notice == nil {

@@ -104,7 +104,13 @@ struct AppearanceOptions: ParsableArguments, ValidatedCommand {
             })
         app.recordingNews = { recorder?.takeRenameNotice() }
         let progress = ClassProgress()
-        if let recorder { app.didRecord = { progress.follow(&$0, recordedIn: recorder.url) } }
+        app.didRecord = { model in
+            guard let recorder else { return }
+            progress.follow(&model, recordedIn: recorder.url)
+            guard let arguments = model.exportRequest.take() else { return }
+            model.lendTerminal(
+                to: SessionExport(recording: recorder.url.path, arguments: arguments).run)
+        }
         app.run()
         CursesTerminal.close()
         // Everything is written by now, so a quit signal need not wait for a busy disk to sync.

@@ -17,6 +17,8 @@ struct Bookmark: Codable, Equatable {
     let page: Page?
     /// The path of the session's recording.
     let recording: String
+    /// The caption that its author had gone back to.
+    var caption: Int?
 }
 
 extension StateFolder {

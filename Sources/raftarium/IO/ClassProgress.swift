@@ -18,8 +18,10 @@ final class ClassProgress {
         // A session in which nothing was done must not replace what `resume` opens.
         let isWorthResuming: Bool =
             isElsewhere && (bookmark?.recording == file.path || StateFolder.hasOwnWork(file))
+        let caption: Int? = model.revisitedPage
+        let isNeeded: Bool = page != nil || caption != nil || isWorthResuming
         let new: Bookmark? =
-            page != nil || isWorthResuming ? Bookmark(page: page, recording: file.path) : nil
+            isNeeded ? Bookmark(page: page, recording: file.path, caption: caption) : nil
         if new != bookmark { folder.save(new) }
         bookmark = new
     }

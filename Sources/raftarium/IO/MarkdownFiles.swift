@@ -9,6 +9,8 @@ import Platform
 struct MarkdownFiles {
     /// What the author has to know about an export.
     struct Report {
+        /// The path of the folder that has the figures.
+        let folder: String
         var notes: [String] = []
         /// The Markdown of the pages that an edited article lacks.
         var additions = ""
@@ -25,8 +27,9 @@ struct MarkdownFiles {
     /// The format that the user has asked for.
     private let chosenFormat: FigureFormat?
     private let images: ImageExport
-    /// The format of new figures: the chosen one, or else PNG if an export has written any.
+    /// The format of new figures: the chosen one, the former one, or else PNG if there are any.
     private(set) var format = FigureFormat.svg
+    private(set) var formerLook = FigureLook()
 
     /// A file that marks a folder whose article was moved away, and may still link to it.
     private static let sharedMarker = ".shared"
@@ -52,7 +55,11 @@ struct MarkdownFiles {
         guard exact == "" || articleCount > 0 || !folders.isEmpty || isAuthorsArticle else {
             throw reportError(say("cli.export.notArticle", ["file": path]))
         }
-        format = chosen ?? ((folders + [ownFolder]).contains(where: hasPNGFigure) ? .png : .svg)
+        // A renamed article still links to the folder with its former name.
+        let main: String = folders.contains(ownFolder) ? ownFolder : folders.first ?? ownFolder
+        formerLook = try FigureLook.read(in: parent + main) ?? FigureLook()
+        let hasPNG: Bool = (folders + [ownFolder]).contains(where: hasPNGFigure)
+        format = chosen ?? formerLook.format.flatMap(FigureFormat.init) ?? (hasPNG ? .png : .svg)
     }
 
     /// Any text will do, unless it is an input that was named by mistake. A write-up may quote a
@@ -111,7 +118,7 @@ struct MarkdownFiles {
             let names: String = former.renumbered.map(\.description).joined(separator: ", ")
             notes.append(say("cli.export.renumbered", ["folder": parent + folder, "names": names]))
         }
-        return Report(notes: notes, hasRewrittenText: true)
+        return Report(folder: parent + folder, notes: notes, hasRewrittenText: true)
     }
 
     /// A renamed article still links to the folder with its former name, and one that was put
@@ -154,7 +161,8 @@ struct MarkdownFiles {
         let own: [FigureLink] = links.filter { $0.isIn(folder) }
         let linked: [FigureName] = own.map(\.name)
         let showsStory: Bool = plan.files.contains { linked.contains($0.name) }
-        var report = Report(additions: plan.additions(to: text, isComplete: !showsStory))
+        var report = Report(
+            folder: parent + folder, additions: plan.additions(to: text, isComplete: !showsStory))
         report.notes = [
             showsStory || SignedText.count(in: text) > 0
                 ? say("cli.export.keptText", count: changed, ["file": path])
@@ -169,6 +177,9 @@ struct MarkdownFiles {
             report.notes.append(say("cli.export.newStory", ["file": path]))
         }
         report.notes += changes(in: plan)
+        for (name, markdown) in showsStory ? plan.rewordings(missingFrom: text) : [] {
+            report.notes += [say("cli.export.reworded", ["name": name]), markdown]
+        }
         // Once the author has removed its link, an old figure is no longer news.
         let unmatched: [FigureName] = plan.unmatched.filter(linked.contains)
         let unlinked: [FigureName] = existing.filter { name in
@@ -177,6 +188,9 @@ struct MarkdownFiles {
         report.notes +=
             notes(on: folder, unmatched: unmatched, edited: edited, unlinked: unlinked)
             + lines(unlinked)
+        if !unmatched.isEmpty, plan.hasNewFigures {
+            report.notes.append(say("cli.export.uncertain"))
+        }
         report.notes += plan.insertions.map {
             say("cli.export.newFigure", ["name": $0.name, "previous": $0.previous])
         }

@@ -15,9 +15,17 @@ struct ImageExport {
     func pngs(of svgs: [String]) throws -> [[UInt8]] {
         guard !svgs.isEmpty else { return [] }
         try ImageTool.require([.rasterizer], for: target)
+        if svgs.contains(where: Self.isTooTall) {
+            throw reportError(say("cli.export.tooTall", ["file": target]))
+        }
+        var fonts = FontCheck()
+        defer { fonts.warning.map(printError) }
         return try reporting { [progress] () throws(ImageTool.Failure) in
             var images = try Rasterizer()
-            for svg in svgs { try images.add(svg) }
+            for svg in svgs {
+                try images.add(svg)
+                fonts.add(svg)
+            }
             try images.draw(["--zoom", "2"]) { progress.report(percent: $0) }
             return try svgs.indices.map { index throws(ImageTool.Failure) in
                 try images.contents(of: Rasterizer.name(ofImage: index), from: .rasterizer)
@@ -27,12 +35,15 @@ struct ImageExport {
 
     /// - Throws: `ExitCode(2)` after printing the reason.
     func video(of film: FilmFrames, as format: VideoEncoder.Format) throws -> [UInt8] {
-        try reporting { [progress] () throws(ImageTool.Failure) in
+        var fonts = FontCheck()
+        defer { fonts.warning.map(printError) }
+        return try reporting { [progress] () throws(ImageTool.Failure) in
             var film: FilmFrames = film
             var frames = try Rasterizer()
             var times: [Int] = []
             while let (time, svg) = film.next() {
                 try frames.add(svg)
+                fonts.add(svg)
                 times.append(time)
             }
             let options: [String] = [
@@ -43,6 +54,17 @@ struct ImageExport {
             try frames.draw(options) { progress.report(percent: start + $0 * (end - start) / 100) }
             return try VideoEncoder(format, for: film, times: times).encode(frames)
         }
+    }
+
+    /// rsvg-convert draws at most this many pixels in each direction.
+    private static let mostPixels = 32_767
+
+    private static func isTooTall(_ svg: String) -> Bool {
+        let opening: Substring = svg.prefix { $0 != "\n" }
+        let height: Int? = opening.firstRange(of: " height=\"").flatMap {
+            Int(opening[$0.upperBound...].prefix(while: \.isNumber))
+        }
+        return 2 * (height ?? 0) > mostPixels
     }
 
     private func reporting<Result>(_ work: () throws(ImageTool.Failure) -> Result) throws -> Result

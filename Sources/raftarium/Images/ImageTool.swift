@@ -24,7 +24,7 @@ enum ImageTool: String {
 
     /// - Throws: `ExitCode(2)` after printing which packages to install for `target`.
     static func require(_ tools: [ImageTool], for target: String) throws {
-        let missing: [ImageTool] = tools.filter { !$0.isInstalled }
+        let missing: [ImageTool] = tools.filter { $0.executable == nil }
         guard !missing.isEmpty else { return }
         throw reportError(
             say(
@@ -35,18 +35,25 @@ enum ImageTool: String {
                 ]))
     }
 
-    private var isInstalled: Bool {
+    /// Its absolute path, because it runs in another folder; nil if it is not installed.
+    private var executable: String? {
         let path: String = ProcessInfo.processInfo.environment["PATH"] ?? "/bin:/usr/bin"
-        return path.split(separator: ":").map { "\($0)/\(rawValue)" }.contains {
-            TextFile.isRegular($0) && access($0, X_OK) == 0
-        }
+        let files: [String] = path.split(separator: ":").map { "\($0)/\(rawValue)" }
+        return files.first { TextFile.isRegular($0) && access($0, X_OK) == 0 }
+            .map { URL(fileURLWithPath: $0).path }
+    }
+
+    /// What the program prints; nil if it fails.
+    func output(of arguments: [String]) -> String? {
+        (try? ChildProcess.run([rawValue] + arguments)).flatMap { $0.code == 0 ? $0.output : nil }
     }
 
     /// Runs the program to its end. It is killed if Raftarium ends first.
-    func run(_ arguments: [String]) throws(Failure) {
+    func run(_ arguments: [String], in folder: String) throws(Failure) {
         let reason: String
         do throws(LaunchError) {
-            let (code, _, errors) = try ChildProcess.run([rawValue] + arguments)
+            let (code, _, errors) = try ChildProcess.run(
+                [executable ?? rawValue] + arguments, in: folder)
             guard code != 0 else { return }
             let lines = errors.split(separator: "\n").suffix(Self.reportedLines)
             reason =
@@ -57,19 +64,5 @@ enum ImageTool: String {
         }
         throw Failure(
             message: say("cli.export.toolFailed", ["program": rawValue, "reason": reason]))
-    }
-
-    /// Warns if the text has Chinese, Japanese or Korean, and fontconfig knows no font for it.
-    static func warnOfMissingFont(for text: String) {
-        let hangul: ClosedRange<UInt32> = 0xAC00...0xD7AF
-        guard
-            let letter = text.unicodeScalars.first(where: {
-                $0.properties.isIdeographic || hangul.contains($0.value)
-            }),
-            let fonts = try? ChildProcess.run([
-                "fc-list", ":charset=" + String(letter.value, radix: 16),
-            ]), fonts.code == 0, fonts.output.isEmpty
-        else { return }
-        printError(say("cli.export.noFont", ["letter": String(letter)]))
     }
 }

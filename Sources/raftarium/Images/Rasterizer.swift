@@ -18,7 +18,12 @@ struct Rasterizer {
     /// The name of an image's PNG file in the folder.
     static func name(ofImage index: Int) -> String { "\(index).png" }
 
-    func path(of name: String) -> String { "\(folder.path)/\(name)" }
+    private func path(of name: String) -> String { "\(folder.path)/\(name)" }
+
+    /// A tool runs in the folder, because ffmpeg reads a colon or a percent sign in a path as syntax.
+    func run(_ tool: ImageTool, _ arguments: [String]) throws(ImageTool.Failure) {
+        try tool.run(arguments, in: URL(fileURLWithPath: folder.path).path)
+    }
 
     mutating func add(_ svg: String) throws(ImageTool.Failure) {
         try save(svg, as: "\(count).svg")
@@ -29,13 +34,16 @@ struct Rasterizer {
     /// - Parameter progress: gets the percentage of the images that are done.
     func draw(_ options: [String], progress: @Sendable (Int) -> Void) throws(ImageTool.Failure) {
         let commands: [[String]] = (0..<count).map {
-            options + ["--output", path(of: Self.name(ofImage: $0)), path(of: "\($0).svg")]
+            options + ["--output", Self.name(ofImage: $0), "\($0).svg"]
         }
+        let folder: String = URL(fileURLWithPath: folder.path).path
         let done = Atomic(0)
         let failure = Mutex<ImageTool.Failure?>(nil)
         _ = ParallelExecutor.threads().map(jobs: count) { job in
             guard failure.withLock({ $0 == nil }) else { return }
-            do throws(ImageTool.Failure) { try ImageTool.rasterizer.run(commands[job]) } catch {
+            do throws(ImageTool.Failure) {
+                try ImageTool.rasterizer.run(commands[job], in: folder)
+            } catch {
                 failure.withLock { $0 = error }
             }
             progress(done.add(1, ordering: .relaxed).newValue * 100 / commands.count)

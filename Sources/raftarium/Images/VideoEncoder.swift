@@ -3,17 +3,29 @@ import Platform
 
 /// Has ffmpeg join a film's frames, which are PNG files, into a GIF or an MP4.
 struct VideoEncoder {
-    enum Format: String {
-        case gif, mp4
+    enum Format: Equatable {
+        case gif
+        case mp4(encoder: String)
 
-        /// The format that a file's name asks for.
-        init?(named path: String) {
-            self.init(rawValue: URL(fileURLWithPath: path).pathExtension.lowercased())
+        /// The H.264 encoders that need no special hardware, the best first.
+        private static let encoders = ["libx264", "libopenh264", "h264_videotoolbox", "h264_mf"]
+
+        /// Asks ffmpeg which encoder it has, which takes far less time than drawing the frames.
+        /// - Throws: `ExitCode(2)` after printing what to do without one.
+        static func mp4(for target: String) throws -> Format {
+            let listing: String? = ImageTool.encoder.output(of: ["-hide_banner", "-encoders"])
+            // A program that can't even list them reports its trouble when it has to encode.
+            guard let listing, !listing.isEmpty else { return .mp4(encoder: encoders[0]) }
+            let words = Set(listing.split(whereSeparator: \.isWhitespace))
+            guard let found = encoders.first(where: { words.contains($0[...]) }) else {
+                throw reportError(say("cli.export.noEncoder", ["file": target]))
+            }
+            return .mp4(encoder: found)
         }
-
-        /// Browsers slow down a GIF whose frames last less than two hundredths of a second.
-        var mostFramesPerSecond: Int { self == .gif ? 50 : .max }
     }
+
+    /// Browsers slow down a GIF whose frames last less than two hundredths of a second.
+    static let mostGIFFrames = 50
 
     private let format: Format
     /// Ticks per second. A GIF counts hundredths, and an MP4 has a picture for every tick.
@@ -32,7 +44,7 @@ struct VideoEncoder {
         self.format = format
         let fps: Int = film.framesPerSecond
         let rate: Int = format == .gif ? 100 : (Self.lowestVideoRate + fps - 1) / fps * fps
-        let shortest: Int = max(1, rate / format.mostFramesPerSecond)
+        let shortest: Int = format == .gif ? rate / Self.mostGIFFrames : 1
         var starts: [Int] = [0]
         for time in times.dropFirst() + [film.length] {
             let nearest: Int = (time * rate + 500_000) / 1_000_000
@@ -45,19 +57,18 @@ struct VideoEncoder {
     func encode(_ frames: Rasterizer) throws(ImageTool.Failure) -> [UInt8] {
         try frames.save(list, as: "frames.txt")
         let input: [String] = [
-            "-nostdin", "-loglevel", "error", "-f", "concat", "-i", frames.path(of: "frames.txt"),
+            "-nostdin", "-loglevel", "error", "-f", "concat", "-i", "frames.txt",
         ]
-        let name = "film.\(format.rawValue)"
         switch format {
         case .gif:
             // In a single pass, ffmpeg would hold every frame in memory until it has the palette.
-            let palette: String = frames.path(of: "palette.png")
-            try ImageTool.encoder.run(input + ["-vf", "palettegen", "-update", "1", palette])
-            try ImageTool.encoder.run(
-                input + ["-i", palette] + gifOptions + [frames.path(of: name)])
-        case .mp4: try ImageTool.encoder.run(input + mp4Options + [frames.path(of: name)])
+            try frames.run(.encoder, input + ["-vf", "palettegen", "-update", "1", "palette.png"])
+            try frames.run(.encoder, input + ["-i", "palette.png"] + gifOptions + ["film.gif"])
+            return try frames.contents(of: "film.gif", from: .encoder)
+        case .mp4(let encoder):
+            try frames.run(.encoder, input + mp4Options(encoder) + ["film.mp4"])
+            return try frames.contents(of: "film.mp4", from: .encoder)
         }
-        return try frames.contents(of: name, from: .encoder)
     }
 
     /// The frames in the format of ffmpeg's concat demuxer.
@@ -69,7 +80,7 @@ struct VideoEncoder {
             ]
         }
         // A frame's duration counts only if another frame follows.
-        if format == .mp4 { lines.append(lines[lines.count - 2]) }
+        if format != .gif { lines.append(lines[lines.count - 2]) }
         return lines.joined(separator: "\n") + "\n"
     }
 
@@ -89,13 +100,14 @@ struct VideoEncoder {
     }
 
     /// H.264 in yuv420p plays everywhere. The tags keep a player from guessing other colors.
-    private var mp4Options: [String] {
-        [
-            "-vf", "\(speedFilter),scale=out_color_matrix=bt709,format=yuv420p,fps=\(rate)",
-            "-frames:v", "\(durations.reduce(0, +))",
-            "-c:v", "libx264", "-preset", "veryfast", "-crf", "20",
-            "-colorspace", "bt709", "-color_primaries", "bt709", "-color_trc", "iec61966-2-1",
-            "-movflags", "+faststart",
-        ]
+    private func mp4Options(_ encoder: String) -> [String] {
+        // Newer versions of ffmpeg take the tags only from the frames.
+        let tags = "setparams=colorspace=bt709:color_primaries=bt709:color_trc=iec61966-2-1"
+        let quality: [String] =
+            encoder == "libx264" ? ["-preset", "veryfast", "-crf", "20"] : ["-b:v", "4M"]
+        return [
+            "-vf", "\(speedFilter),scale=out_color_matrix=bt709,format=yuv420p,\(tags),fps=\(rate)",
+            "-frames:v", "\(durations.reduce(0, +))", "-c:v", encoder,
+        ] + quality + ["-movflags", "+faststart"]
     }
 }

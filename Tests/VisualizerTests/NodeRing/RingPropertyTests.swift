@@ -91,7 +91,7 @@ private struct RingCheck {
             }
         }
         let open: NodeSet = ring.fences.reduce(seating.nodes) { $0.subtracting($1.inside) }
-        try #require(sides.contains(open), context)
+        try #require(sides.contains { $0 == open }, context)
         return ring.fences.count
     }
 

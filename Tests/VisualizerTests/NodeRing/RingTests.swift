@@ -122,7 +122,7 @@ struct RingTests {
     @Test("among three candidates, only one has messages, and the picture says whose")
     func manyCandidates() throws {
         let model: Model = ring("campaign n1\ncampaign n2\ncampaign n3\nrun 4ms")
-        let speaker: NodeID = try #require(model.ring.traffic.onlySpeaker)
+        let speaker: NodeID = try #require(model.ring.traffic.onlySpeakers.first)
         #expect(try Set(model.ring.pills.map(\.passage.sender)) == [speaker])
         #expect(screen(of: model).text.contains("\(speaker)'s messages only"))
     }

@@ -19,10 +19,11 @@ struct CaptionedScreen {
 
     init(_ script: ExportSource, _ size: Size, hasCaptions: Bool = true) {
         self.size = size
+        let columns: Int = Rect(size).withinMargins.width
         let captions: [ExportCaption] = script.pages.flatMap(ExportCaption.all)
         let longest =
             hasCaptions
-            ? captions.map { CaptionedScreen.lines($0, size.width).count }.max() ?? 0 : 0
+            ? captions.map { CaptionedScreen.lines($0, columns).count }.max() ?? 0 : 0
         captionRows = max(0, min(longest, Self.maxCaptionRows, size.height - Self.minScreenHeight))
         chapterCount =
             script.legs.count { $0.mark != nil } - (script.whole.closingMark == nil ? 0 : 1)
@@ -39,16 +40,33 @@ struct CaptionedScreen {
 
     func frame(of model: Model, _ glyphs: Glyphs) -> ScreenBuffer {
         var model = model
+        guard model.preferences.film != .hall else { return hallFrame(of: model, glyphs) }
         let screen = Size(width: size.width, height: size.height - captionRows)
         model.handle(.resize(screen))
         var drawn = ScreenBuffer(size: screen, glyphs: glyphs)
         RootView(model).render(in: Rect(screen), on: &drawn)
         guard screen.height >= Arrangement.rows.smallest.height else { return drawn }
-        renderCommand(in: Rect(screen).row(screen.height - 1), on: &drawn)
+        if model.preferences.film == nil {
+            renderCommand(in: Rect(screen).row(screen.height - 1), on: &drawn)
+        }
         var buffer = drawn.lowered(by: captionRows)
         if let caption {
-            CaptionView.render([caption], in: Rect(size).prefix(rows: captionRows), on: &buffer)
+            CaptionView.render(
+                [caption], in: Rect(size).withinMargins.prefix(rows: captionRows), on: &buffer)
         }
+        return buffer
+    }
+
+    /// As in a lecture, the caption stands below the large headline, in place of the small one.
+    private func hallFrame(of original: Model, _ glyphs: Glyphs) -> ScreenBuffer {
+        var model: Model = original
+        model.preferences.filmCaptionRows = captionRows
+        model.handle(.resize(size))
+        var buffer = ScreenBuffer(size: size, glyphs: glyphs)
+        RootView(model).render(in: buffer.bounds, on: &buffer)
+        guard let caption, captionRows > 0, let area = model.layout?.captions else { return buffer }
+        buffer.fill(area)
+        CaptionView.render([caption], in: area, on: &buffer)
         return buffer
     }
 

@@ -29,8 +29,18 @@ package struct ScreenAnimation: Sequence, IteratorProtocol {
         package var picture: PictureKind?
         /// The picture of a script that has no captions and chooses none.
         package var uncaptionedPicture = PictureKind.rows
+        /// Nil for the whole screen.
+        package var film: FilmLook?
+        /// Whether the program's own sentences are shown.
+        package var hasHeadlines = true
 
         package init() {}
+
+        /// A size whose SVG is 16:9, and has room for the ring.
+        package static func filmSize(of script: ExportSource) -> Size {
+            script.history.world.nodes.count <= 5
+                ? Size(width: 111, height: 28) : Size(width: 161, height: 41)
+        }
     }
 
     /// One change in the animation, with its time.

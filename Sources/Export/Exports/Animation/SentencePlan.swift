@@ -34,6 +34,8 @@ struct SentencePlan {
         // An event that goes untold could make the opening false, as with "Nobody leads".
         let endsInTime: Bool = events.isEmpty || !sentences.isEmpty
         let stay: Int = (events.first?.time ?? end) - opening.time
+        // The page's own headline is newer than the last main event.
+        if case .event = opening.commentary { return }
         if endsInTime, stay >= Self.shortestStay { sentences.insert(opening, at: 0) }
     }
 

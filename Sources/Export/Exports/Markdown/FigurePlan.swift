@@ -91,6 +91,24 @@ package struct FigurePlan {
         return parts.joined(separator: "\n\n")
     }
 
+    package var hasNewFigures: Bool { !newFigures.isEmpty }
+
+    /// The Markdown of each caption that has new words which an edited article lacks, with its file.
+    package func rewordings(missingFrom edited: String) -> [(name: FigureName, markdown: String)] {
+        let present: String = FigureRecognizer.letters(edited[...])
+        return names.sorted { $0.key < $1.key }.flatMap { index, name in
+            guard let match = matches[name], !match.formerPages.isEmpty, name.kind != .ladder else {
+                return [(name: FigureName, markdown: String)]()
+            }
+            return article.figures[index].pages.filter { page in
+                let isReworded: Bool =
+                    match.pages.contains(page.key) && !match.formerPages.contains(page.key)
+                let letters: String = FigureRecognizer.letters(page.caption[...])
+                return isReworded && !letters.isEmpty && !present.containsSubstring(letters)
+            }.map { (name, MarkdownText.paragraph($0.caption)) }
+        }
+    }
+
     /// The Markdown that shows a file; nil if it has no page.
     package func line(for name: FigureName) -> String? {
         indexes[name].map { link(to: name, article.figures[$0]) }

@@ -5,7 +5,7 @@ import TerminalUI
 /// Finds a story's figures among those in a folder: each by its caption, or else by its picture.
 ///
 /// Stories may share a caption, and those with one seed share their first pictures. So the figures
-/// of one series are this story's only if most of them match its pages.
+/// of one series are this story's only if most of them match its pages, or if it is their revision.
 struct FigureRecognizer {
     struct Match {
         /// An index into the article's figures.
@@ -14,6 +14,8 @@ struct FigureRecognizer {
         let pages: [String]
         /// The scene that it has shown them with; nil if that is unknown.
         var formerScene: String?
+        /// The pages that the file records, whose captions may have had other words.
+        var formerPages: [String] = []
     }
 
     struct Story {
@@ -40,6 +42,10 @@ struct FigureRecognizer {
         var story: Story =
             series.map(matching).filter(isConvincing).max { evidence(for: $0) < evidence(for: $1) }
             ?? Story()
+        if isRevision(story) { pairInOrder(&story) }
+        for name in story.matches.keys {
+            story.matches[name]?.formerPages = stamps[name]?.pages ?? []
+        }
         let unstamped: [FigureName] = Set(stored.keys).union(links.map(\.name)).sorted().filter {
             stamps[$0] == nil && !$0.isAuthors
         }
@@ -110,7 +116,63 @@ struct FigureRecognizer {
         return match
     }
 
+    /// Whether it has the same title and cluster as before, and a caption that hasn't changed.
+    private func isRevision(_ story: Story) -> Bool {
+        let captions = Set(
+            article.figures.flatMap(\.pages).filter { !$0.caption.isEmpty }.map(\.key))
+        return article.hasTitle
+            && story.matches.keys.contains { name in
+                stamps[name]?.story == article.story
+                    && !captions.isDisjoint(with: stamps[name]?.pages ?? [])
+            }
+    }
+
+    /// Pairs the files and the figures that are left between the same two matches, if there are as
+    /// many of each.
+    private func pairInOrder(_ story: inout Story) {
+        let own: Set<FigureName> = Set(story.unmatched).union(story.matches.keys)
+        let linked: [FigureName] = links.map(\.name).filter(own.contains).uniqued()
+        let files: [FigureName] = linked.isEmpty ? own.sorted() : linked
+        let claimed = Set(story.matches.values.map(\.figure))
+        for isLadder in [false, true] {
+            var gaps: [Int?: (stems: [String], figures: [Int])] = [:]
+            var anchor: Int?
+            for name in files where (stamps[name]?.picture?.view == "ladder") == isLadder {
+                if let match = story.matches[name] {
+                    anchor = match.figure
+                } else if gaps[anchor]?.stems.contains(name.stem) != true {
+                    gaps[anchor, default: ([], [])].stems.append(name.stem)
+                }
+            }
+            anchor = nil
+            for (index, figure) in article.figures.enumerated()
+            where (figure.name.kind == .ladder) == isLadder {
+                if claimed.contains(index) {
+                    anchor = index
+                } else {
+                    gaps[anchor]?.figures.append(index)
+                }
+            }
+            for gap in gaps.values where gap.stems.count == gap.figures.count {
+                for (stem, index) in zip(gap.stems, gap.figures) {
+                    pair(stem, with: index, in: &story)
+                }
+            }
+        }
+    }
+
+    /// A figure may be there in both formats.
+    private func pair(_ stem: String, with figure: Int, in story: inout Story) {
+        for name in story.unmatched where name.stem == stem {
+            let pages = article.figures[figure].pages.prefix(stamps[name]?.pages.count ?? 1)
+            story.matches[name] = notingChange(
+                of: name, Match(figure: figure, pages: pages.map(\.key)))
+        }
+        story.unmatched.removeAll { $0.stem == stem }
+    }
+
     private func isConvincing(_ story: Story) -> Bool {
+        if isRevision(story) { return true }
         // The figures of deleted pages pile up, but no longer count once their links are gone.
         let linked = Set(links.map(\.name))
         let isInUse: Bool = !linked.isDisjoint(with: story.unmatched + story.matches.keys)

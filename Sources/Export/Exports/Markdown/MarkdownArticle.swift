@@ -45,6 +45,7 @@ package struct MarkdownArticle {
     }
 
     let story: String
+    let hasTitle: Bool
     private(set) var figures: [Figure] = []
     private(set) var blocks: [Block] = []
     /// The lines of the captions whose inspector is about something that doesn't exist.
@@ -60,6 +61,7 @@ package struct MarkdownArticle {
     ) {
         self.options = options
         story = FigureStamp.story(of: script)
+        hasTitle = script.title?.allSatisfy(\.isWhitespace) == false
         l10n = Localizer(of: script.history.world, catalog: script.catalog)
         captions = Self.captions(of: script.pages)
         if let title = script.title { add("# " + MarkdownText.paragraph(title)) }

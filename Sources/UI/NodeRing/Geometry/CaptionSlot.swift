@@ -22,11 +22,13 @@ struct CaptionSlot {
     /// The row of the disc's middle.
     private let level: Int
 
+    static let leastWidth = 9
+
     /// A tally has three lines, and beside a large disc, its leader's client a fourth. A single
     /// line has to be wider.
     private static let sizes: [Size] =
-        [15, 12, 9].flatMap { width in [4, 3, 2].map { Size(width: width, height: $0) } }
-        + [19, 14, 9].map { Size(width: $0, height: 1) }
+        [15, 12, leastWidth].flatMap { width in [4, 3, 2].map { Size(width: width, height: $0) } }
+        + [19, 14, leastWidth].map { Size(width: $0, height: 1) }
 
     /// A node that is at the edge of the room has to turn its words toward the links.
     private static let leastOutwardness: [Double] = [-0.1, -0.6, -.infinity]
@@ -39,7 +41,13 @@ struct CaptionSlot {
             let slot: CaptionSlot? = leastOutwardness.lazy.compactMap {
                 best(for: node, seating, atLeast: $0, avoiding: taken)
             }.first
-            if let slot { taken.append(slot.area.padded) }
+            // Without a blank row between them, two tallies would read as one.
+            if let area = slot?.area {
+                taken += [
+                    area.padded,
+                    Rect(x: area.x, y: area.y - 1, width: area.width, height: area.height + 2),
+                ]
+            }
             return slot
         }
         return slots.reversed()
@@ -50,16 +58,20 @@ struct CaptionSlot {
     ) -> CaptionSlot? {
         let outward: Vector = seating.direction(ofSeat: Double(node.arrayIndex))
         let seat: Rect = seating.footprint(of: node)
+        // The last column parts the words from the logs.
+        let area: Rect = seating.area.dropLast(columns: 1)
+        let mostRows: Int = seating.size.hasWords ? 4 : node.arrayIndex == 0 ? 3 : 2
         var best: (slot: CaptionSlot, worth: Double)?
         for side in Side.allCases {
             let outwardness: Double = side.direction.dot(outward)
             guard outwardness >= least else { continue }
-            for size in sizes where seating.size.hasWords || size.height <= 3 {
+            // A tall slot above a node would crowd the next one's.
+            for size in sizes where size.height <= min(mostRows, side == .above ? 3 : 4) {
                 let room: Int = size.width * min(size.height, 3) + size.height
                 let worth: Double = Double(room) + 10 * outwardness
                 guard worth > best?.worth ?? 0 else { continue }
-                let free: Rect? = areas(size, on: side, of: seat, outward, in: seating.area).first {
-                    seating.area.intersection($0) == $0 && !taken.contains(where: $0.overlaps)
+                let free: Rect? = areas(size, on: side, of: seat, outward, in: area).first {
+                    area.intersection($0) == $0 && !taken.contains(where: $0.overlaps)
                 }
                 if let free {
                     best = (
@@ -76,7 +88,7 @@ struct CaptionSlot {
         _ size: Size, on side: Side, of seat: Rect, _ outward: Vector, in room: Rect
     ) -> [Rect] {
         // Above or below a node, it leans away from the links.
-        let leaning: Int = seat.x + (seat.width - size.width) / 2 + Int(outward.x * 3)
+        let leaning: Int = seat.x + (seat.width - size.width) / 2 + Int(outward.x * 6)
         let x: Int = min(max(leaning, room.x), room.maxX - size.width)
         let level: Int = seat.y + seat.height / 2 - 1
         let tops: [Int] = [level, level - 1, seat.y, level + 1]
@@ -92,7 +104,7 @@ struct CaptionSlot {
 
     /// The places of some lines, as near to the node as they can be.
     func places(forWidths widths: [Int]) -> [Rect] {
-        // A fourth line must not move the first three.
+        // Beside a disc, a fourth line does not move the first three.
         let centered: Int = level - (widths.count - 1) / 2
         let top: Int = max(area.y, min(centered, area.maxY - widths.count))
         return widths.enumerated().map { row, width in

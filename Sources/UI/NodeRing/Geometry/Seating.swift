@@ -2,7 +2,7 @@ import RaftSim
 import TerminalUI
 
 /// Where the nodes sit: clockwise from the top, in the order of their IDs. It depends only on the
-/// room and the number of nodes, so no node ever changes its seat.
+/// room and the number of nodes, so no crash or partition moves a node.
 struct Seating {
     let area: Rect
     let size: SeatSize
@@ -33,7 +33,12 @@ struct Seating {
         // Small discs leave no room beside the lowest ones, so their words get the last row.
         let rows: Int = area.height - (size.hasWords ? 0 : 1)
         let height = Double(rows - 2 * size.halfHeight - 1) * Vector.rowHeight
-        let most = Vector(width / max(1, across), height / max(1, 1 + lowest))
+        var most = Vector(width / max(1, across), height / max(1, 1 + lowest))
+        // Large discs leave no row below, so the two lowest need columns beside them.
+        if size.hasWords, count > 3, !count.isMultiple(of: 2) {
+            let beside = Double(CaptionSlot.leastWidth) + 0.5
+            most.x = min(most.x, (width / 2 - beside - 1) / directions[count / 2].x)
+        }
         let radii = Vector(min(most.x, most.y * stretch), min(most.y, most.x * 1.05))
         let areaMiddle = Vector(
             Double(area.x + (area.width - 1) / 2) + 0.5,

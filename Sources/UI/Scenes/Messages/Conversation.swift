@@ -194,6 +194,9 @@ struct ConversationBuilder {
         // An AppendEntries without entries is only the question.
         if packet.contents.isEmpty { packet.contents = packet.question }
         packet.hasWords = hasWords(packet, flight)
+        packet.isSubject =
+            scene.isFocused && !scene.isMoving
+            && traffic.inFlight.allSatisfy { traffic.meaning(of: $0.flight) <= .routine }
         if isBesideThePoint(flight) { (packet.isReceded, packet.style) = (true, .messageLost) }
         return packet
     }

@@ -44,8 +44,13 @@ package struct Packet {
     package internal(set) var isSelected = false
     /// Whether a page is about other links.
     package internal(set) var isReceded = false
+    /// Whether a page is about it although it is routine, because nothing else is in flight.
+    package internal(set) var isSubject = false
     /// What a label says if the name is too long, and there are no contents.
     private var nicknames: [String] = []
+
+    /// Whether its label stands on a block of its color.
+    package var isEmphatic: Bool { !isReceded && (!isRoutine || isSubject) }
 
     /// Its names, with the number of its messages if there are several.
     package var countedNames: [String] { count.isEmpty ? names : names.map { $0 + count } }

@@ -16,8 +16,8 @@ package struct RingTraffic {
 
     /// The most important first, and at most one for each direction of a link.
     package private(set) var passages: [Passage] = []
-    /// The node whose messages are the only ones shown on its side, because it has too many rivals.
-    package private(set) var onlySpeaker: NodeID?
+    /// If there are too many rivals, the one node on each side whose messages are shown.
+    package private(set) var onlySpeakers: NodeSet = []
     /// The forms of the name of the call, if all labeled packets belong to one.
     package private(set) var callNames: [String] = []
     /// The cut links between nodes of one side.
@@ -34,21 +34,24 @@ package struct RingTraffic {
         let builder = ConversationBuilder(scene: scene, traffic: traffic, shown: everyone)
         var hubs = NodeSet(traffic.inFlight.map { $0.flight.ends.hub }).intersection(everyone)
             .union(NodeSet(everyone.filter { scene[$0].leadsOrCampaigns }))
-        for side in scene.connectedGroups {
+        let isCrowded: Bool = scene.connectedGroups.contains { side in
             let candidates: Int = side.count {
                 scene[$0].leadsOrCampaigns && scene[$0].status.role != .leader
             }
-            guard candidates >= Self.tooManyCandidates, let speaker = builder.speaker(among: side)
-            else { continue }
-            hubs = hubs.subtracting(side).union([speaker])
-            onlySpeaker = speaker
+            return candidates >= Self.tooManyCandidates
+        }
+        if isCrowded {
+            onlySpeakers = NodeSet(scene.connectedGroups.compactMap(builder.speaker))
+            hubs = onlySpeakers
         }
         let conversations: [Conversation] = hubs.map {
             builder.conversation(of: $0, among: everyone)
         }
         passages = Self.passages(in: conversations)
-        let names: [[String]] = conversations.map { $0.callNames(namesRoutine: false) }
-        if case let named = names.filter({ !$0.isEmpty }), named.count == 1 { callNames = named[0] }
+        let names: [[String]] = conversations.map { $0.callNames(namesRoutine: false) }.filter {
+            !$0.isEmpty
+        }
+        if names.count == 1 { callNames = names[0] }
         noteCuts(in: scene, traffic)
     }
 
@@ -71,6 +74,7 @@ package struct RingTraffic {
         }
     }
 
+    /// The selected packet comes first, then those with words, the most important, and the oldest.
     private static func rank(of packet: Packet) -> (Int, Int, Packet.Meaning, Int) {
         (packet.isSelected ? 1 : 0, packet.hasWords ? 1 : 0, packet.meaning, -packet.number)
     }
@@ -83,9 +87,12 @@ package struct RingTraffic {
                 cuts += targets.map { Link(from: from, to: $0) }
             }
         }
-        lossesAtWalls = traffic.lostAtCuts.map { Link(from: $0.from, to: $0.to) }.uniqued().filter {
-            link in
-            !scene.connectedGroups.contains { $0.contains(link.from) && $0.contains(link.to) }
+        let losses: [Link] = traffic.lostAtCuts.map { Link(from: $0.from, to: $0.to) }.uniqued()
+        lossesAtWalls = losses.filter { [onlySpeakers] link in
+            let isWithinSide: Bool = scene.connectedGroups.contains {
+                $0.contains(link.from) && $0.contains(link.to)
+            }
+            return !isWithinSide && (onlySpeakers.isEmpty || onlySpeakers.contains(link.from))
         }
     }
 }

@@ -109,6 +109,14 @@ extension Scene {
         return roleFill(of: chosen)?.style
     }
 
+    /// Whether a node has granted its vote, but can't reply before that is on its disk.
+    package func isSavingVote(_ node: SceneNode) -> Bool {
+        guard !isMoving, let candidate = node.status.vote, candidate != .none,
+            let ballot = cluster.world.campaigns.latest(of: candidate)?[node.id]
+        else { return false }
+        return node.status.isUp && ballot.answer == .yes && ballot.reply == nil
+    }
+
     /// The color of a node's election timer if a page points out that it will expire first.
     package func styleOfFirstTimer(at node: SceneNode) -> StyleRole? {
         let isAboutTimers: Bool = isFocused && ballots == nil && !viewpoint.hasOpenQuestion

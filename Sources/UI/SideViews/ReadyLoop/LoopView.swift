@@ -53,6 +53,12 @@ struct LoopView: View {
 
     private func picture(of ready: ReadyViewModel, in size: Size) -> (any View, height: Int) {
         let spareRows = size.height - ReadyDiagram.leastHeight
+        if size.width < ReadyDiagram.leastWidth, context.isFigure {
+            let diagram = ReadyDiagram(
+                ready: ready, softState: ready.softState?.named(.softState),
+                subjects: context.subjects, isStacked: true)
+            return (diagram, diagram.height)
+        }
         guard size.width >= ReadyDiagram.leastWidth, spareRows >= Self.fewestLines else {
             return (ReadyCallList(ready: ready), LoopPhase.calls.count)
         }

@@ -17,6 +17,8 @@ struct ReadyDiagram: View {
     let softState: ReadyViewModel.Field?
     /// The values that a page is about.
     let subjects: Set<PageFocus.Part>
+    /// Whether the calls stand below the box, for a narrow figure.
+    var isStacked = false
 
     /// Five fields and two borders.
     static let leastHeight = 7
@@ -27,35 +29,53 @@ struct ReadyDiagram: View {
     private static let linkWidth = 4
     private static let callWidth = 30
 
-    var height: Int { Self.leastHeight + (softState == nil ? 0 : 1) }
+    private var boxHeight: Int { Self.leastHeight + (softState == nil ? 0 : 1) }
+
+    var height: Int { boxHeight + (isStacked ? 1 + ready.calls.count : 0) }
 
     func render(in rect: Rect, on buffer: inout ScreenBuffer) {
-        let boxWidth = min(Self.widestBox, rect.width - Self.linkWidth - Self.callWidth)
+        let beside: Int = isStacked ? 1 : Self.linkWidth + Self.callWidth
+        let boxWidth = min(Self.widestBox, rect.width - beside)
         let inside = PaneFrame(ready.title, isBoxed: true)
-            .render(in: rect.prefix(columns: boxWidth), on: &buffer)
+            .render(in: rect.prefix(columns: boxWidth).prefix(rows: boxHeight), on: &buffer)
         let calls = ready.calls
         let unconsumed = softState.map { [$0] } ?? []
         render(unconsumed + calls.flatMap(\.fields), in: inside.dropFirst(columns: 1), on: &buffer)
 
+        guard !isStacked else {
+            return renderStackedCalls(in: rect.dropFirst(rows: boxHeight), on: &buffer)
+        }
         var rest = rect.dropFirst(columns: boxWidth)
         buffer.write(ready.heading, .title, in: rest.dropFirst(columns: Self.linkWidth))
         if subjects.contains(.hasReady) { buffer.spotlight(rest.row(0)) }
         rest = rest.dropFirst(rows: 1 + unconsumed.count)
-        let nameWidth = ready.callNameWidth
         for call in calls {
             let middle = call.fields.count / 2
             renderLinks(to: call, in: rest, on: &buffer)
             let text = rest.dropFirst(columns: Self.linkWidth)
-            CallView(call: call, nameWidth: nameWidth, l10n: ready.l10n)
-                .render(in: text.row(middle), on: &buffer)
-            if call.part.map(subjects.contains) == true {
-                buffer.spotlight(text.row(middle).prefix(columns: TextMetrics.width(call.name)))
-            }
+            render(call, in: text.row(middle), on: &buffer)
             if !call.destination.isEmpty {
                 buffer.write(fitting: call.destination, .text, in: text.row(middle + 1))
             }
             rest = rest.dropFirst(rows: call.fields.count)
         }
+    }
+
+    private func renderStackedCalls(in rect: Rect, on buffer: inout ScreenBuffer) {
+        buffer.write(ready.heading, .title, in: rect)
+        if subjects.contains(.hasReady) { buffer.spotlight(rect.row(0)) }
+        for (row, call) in zip(1..., ready.calls) {
+            buffer.write(
+                call.isCurrent ? "\(buffer.glyphs.now)" : "", .borderFocus, in: rect.row(row))
+            render(call, in: rect.row(row).dropFirst(columns: 2), on: &buffer)
+        }
+    }
+
+    private func render(_ call: ReadyViewModel.Call, in row: Rect, on buffer: inout ScreenBuffer) {
+        CallView(call: call, nameWidth: ready.callNameWidth, l10n: ready.l10n).render(
+            in: row, on: &buffer)
+        guard call.part.map(subjects.contains) == true else { return }
+        buffer.spotlight(row.prefix(columns: TextMetrics.width(call.name)))
     }
 
     private func render(

@@ -74,7 +74,7 @@ enum StageKind: CaseIterable {
         }
     }
 
-    /// Its function, task or field in TinyKV's skeleton, which is never translated.
+    /// Its function, task, message or field in TinyKV's skeleton, which is never translated.
     var tinyKVName: String {
         switch self {
         case .propose: "proposeRaftCommand"
@@ -87,9 +87,10 @@ enum StageKind: CaseIterable {
         case .truncate: "TruncatedState"
         case .delete: "RaftLogGCTask"
         case .generate: "RegionTaskGen"
-        case .send: "sendSnapTask"
+        case .send: "MsgSnapshot"
         case .receive: "recvSnapTask"
-        case .install: "ApplySnapshot"
+        // ApplySnapshot schedules RegionTaskApply, and its batch is written by its caller.
+        case .install: "SaveReadyState"
         case .load: "RegionTaskApply"
         }
     }

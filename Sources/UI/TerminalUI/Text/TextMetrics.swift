@@ -185,9 +185,14 @@ package enum Alignment: Hashable, Sendable {
 }
 
 extension TextMetrics {
-    /// The first of the forms that fits, or else the last one, truncated.
+    /// The first of the forms that fits, or else as many words of the last one as do.
     package static func fitting(_ forms: [String], columns: Int, glyphs: Glyphs) -> String {
         for form in forms where width(form, glyphs: glyphs) <= columns { return form }
-        return truncated(forms.last ?? "", columns: columns, glyphs: glyphs)
+        let last: String = forms.last ?? ""
+        let cut: String = truncated(last, columns: columns, glyphs: glyphs)
+        let kept: Substring = cut.dropLast()
+        let endsWord: Bool = last.dropFirst(kept.count).first == " "
+        guard !endsWord, let blank = kept.lastIndex(of: " ") else { return cut }
+        return kept[..<blank] + String(glyphs.ellipsis)
     }
 }

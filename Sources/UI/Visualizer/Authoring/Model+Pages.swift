@@ -82,6 +82,31 @@ extension Model {
         return true
     }
 
+    /// The place among the captioned pages of the one that an author has gone back to; nil at the
+    /// end of the branch, or between two pages.
+    package var revisitedPage: Int? {
+        guard lessonState.script == nil, lessonState.hasNarratedCaptions, !playback.isPlaying,
+            !history.isAtTip
+        else { return nil }
+        let captioned: [ScriptPage] = pages(on: history.branch).filter { !$0.captions.isEmpty }
+        return visitedPage.flatMap(captioned.firstIndex)
+            ?? captioned.lastIndex { $0.moment == history.exactPlace }
+    }
+
+    /// Returns to a `revisitedPage`, if the branch still has that many.
+    package mutating func revisit(page number: Int) {
+        let captions: [Narrated] = pages(on: history.branch).compactMap(\.captions.first)
+        if captions.indices.contains(number) { turn(to: captions[number]) }
+    }
+
+    /// Continues with the picture that the branch's last caption was written for.
+    package mutating func continueWithLastPicture() {
+        guard let last = pages(on: history.branch).last(where: { !$0.captions.isEmpty }) else {
+            return
+        }
+        selection.pictures.ofScript = last.view?.picture ?? .rows
+    }
+
     /// Goes to a caption's page, where the author can compare it with its scene.
     mutating func turn(to caption: Narrated) {
         let pages: [ScriptPage] = pages(on: history.branch)

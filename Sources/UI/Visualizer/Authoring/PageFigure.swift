@@ -1,4 +1,5 @@
 import Narrators
+import NodeRing
 import RaftSim
 import Scenes
 import TerminalUI
@@ -23,7 +24,10 @@ package struct PageFigure {
 
     /// The headline of this step, the nodes, and the page's pane and inspector.
     package init(of original: Model, columns: Int? = nil) {
-        let width: Int = max(columns ?? Self.usualColumns, Self.fewestColumns)
+        let forRing: Int? = RingPlan.leastWindow(nodes: original.world.nodes.count)?.width
+        let usual: Int = max(
+            Self.usualColumns, original.selection.picture == .ring ? forRing ?? 0 : 0)
+        let width: Int = max(columns ?? usual, Self.fewestColumns)
         let model: Model = Self.framing(original, columns: width)
         let layout: ScreenLayout? = model.layout
         let pane: PaneName? = model.paneInFigure
@@ -114,7 +118,7 @@ extension Model {
 
     fileprivate var headlineInFigure: Headline? {
         let hasOwnHeadline: Bool = focusedPage?.focus.headline != nil || input.overlay != nil
-        guard !hasOpenQuestion, !hasOwnHeadline,
+        guard preferences.hasHeadlines, !hasOpenQuestion, !hasOwnHeadline,
             headlineSubject == .thisStep
         else { return nil }
         return headline(l10n, tellsNext: false)

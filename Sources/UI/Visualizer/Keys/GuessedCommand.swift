@@ -37,7 +37,7 @@ enum GuessedCommand {
         case "put", "get", "delete": self = .lines(["propose leader \(line)"])
         case "caption", "note", "comment":
             self = words.count > 1 ? .lines(["say\(rest)"]) : .advice(model.recordingAdvice)
-        case "record", "recording", "save", "export", "w", "wq":
+        case "record", "recording", "save", "w", "wq":
             self = .advice(model.recordingAdvice)
         case "break"
         where words.count == 1 || ["when", "if", "at", "on"].contains(words[1])

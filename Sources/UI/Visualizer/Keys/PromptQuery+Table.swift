@@ -34,6 +34,10 @@ extension PromptQuery {
         },
         PromptQuery("retake", example: "retake") { $0.retake($1.words) },
         PromptQuery("move [WORDS]", example: "move") { $0.moveCaption(containing: $1.words) },
+        PromptQuery("export FILE [OPTION]…", example: "export notes.md") {
+            $0.requestExport(String($1.line.after(words: 1)))
+        }
+        .linear(0...99) { app, _ in [app.model.l10n.say("notice.exportsFromShell")] },
         PromptQuery.withEffects("branches", example: "branches") { model, words in
             words.isEmpty ? [.open(BranchTree(in: model))] : nil
         },

@@ -90,9 +90,10 @@ package struct App<Screen: Terminal> {
             model.scanBranch()
             noticeTimer.follow(&model, now: now)
             if model.wantsSuspend { suspend() }
+            // An export reads the recording.
+            record()
             lendTerminal()
             switchMouse()
-            record()
             if key != nil, !longTask.hasInput { pending = animate(from: start) }
             // A frame of the old size would not fit.
             if case .resize? = pending { continue }
@@ -123,7 +124,7 @@ package struct App<Screen: Terminal> {
             model.handle(key)
             if let text = model.input.clipboard.take() { terminal.copy(text) }
             guard count < App.maxKeysPerFrame, !model.hasQuit, !model.wantsSuspend,
-                model.guest == nil, !longTask.hasInput,
+                model.guest == nil, model.exportRequest == nil, !longTask.hasInput,
                 let pending = terminal.pendingKey()
             else { return }
             key = pending

@@ -199,8 +199,7 @@ extension Model {
         guard runner.isRecorded, recording.problem == nil else {
             return l10n.say("notice.hasNoRecording")
         }
-        let file: String? = recording.number == 0 ? recording.fileName : nil
-        return l10n.say("notice.isRecorded", ["file": file ?? "last"])
+        return l10n.say("notice.isRecorded")
     }
 
     // MARK: Lessons

@@ -36,6 +36,8 @@ package struct Model: Sendable {
     /// Nil unless the cluster is attached.
     package var source: (any SourcePane)?
     var guest: Guest?
+    /// The arguments of an export that the user has asked for, until the program takes them.
+    package var exportRequest: String?
 
     package init(setup: ClusterSetup = ClusterSetup(), size: Size = Size(width: 80, height: 24)) {
         self.size = size
@@ -285,8 +287,6 @@ package struct Model: Sendable {
         let lines = player.takeRecord(isFinal: hasQuit)
         return recording.takeChunks(adding: lines)
     }
-
-    package mutating func nameRecording(_ file: String?) { recording.fileName = file }
 
     /// Notes whether recording works, and shows a notice when that changes.
     package mutating func noteRecording(problem: String?) {

@@ -32,6 +32,12 @@ package struct Preferences: Sendable {
     var isExport = false
     /// Whether the frame is a figure in an article, where nothing plays.
     var isFigure = false
+    /// Nil unless the frame is one of a film, which has no keys, status words or History.
+    package var film: FilmLook?
+    /// The rows that a film's captions take below its large headline.
+    package var filmCaptionRows = 0
+    /// Whether the program's own sentences are shown. An author may want only their own.
+    package var hasHeadlines = true
     /// Whether bytes and milliseconds of each frame are shown.
     package var showsStats = false
     /// Whether clicks and the wheel do something; nil where there is no mouse.
@@ -71,6 +77,9 @@ package struct Preferences: Sendable {
         return index
     }
 }
+
+/// A film is laid out like the hall, with or without the large headline.
+package enum FilmLook: Sendable { case plain, hall }
 
 /// The themes to choose from, and the one that is shown.
 package struct ThemeChoices: Sendable {

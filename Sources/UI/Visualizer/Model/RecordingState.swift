@@ -3,8 +3,6 @@
 struct RecordingState: Sendable {
     /// Why recording fails at the moment; nil while it works.
     var problem: String?
-    /// The file that the user has named for the cluster's recording.
-    var fileName: String?
     /// The file that an exercise is recorded in.
     var handIn: String?
     /// Which recording is written: 0 for the cluster, and a new number for each lesson.

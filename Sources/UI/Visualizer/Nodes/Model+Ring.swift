@@ -20,7 +20,9 @@ extension Model {
         if focusedPage?.focus.fields.isDisjoint(with: Self.fieldsOfRows) == false {
             return l10n.say("ring.pageNeedsRows")
         }
-        let fits: Bool = size.width >= least.width && size.height >= least.height
+        // A film has no rows for the keys and the status line.
+        let height: Int = size.height + (preferences.film == nil ? 0 : 2)
+        let fits: Bool = size.width >= least.width && height >= least.height
         return fits ? nil : l10n.say("ring.tooSmall", ["size": least])
     }
 
@@ -32,7 +34,7 @@ extension Model {
     mutating func switchPicture() {
         selection.picture = selection.picture == .ring ? .rows : .ring
         if selection.picture == .ring, layout?.ring == nil {
-            input.notice = Notice(l10n.say("ring.behindPane"))
+            input.notice = Notice(l10n.say("ring.behindPane", ["key": l10n.key(.back)]))
         }
     }
 }

@@ -27,7 +27,7 @@ struct HeadlineView: View {
             let row: Rect = rect.row(0).dropLast(columns: clockColumns)
             return buffer.write(" \(own)", .text, .bold, in: row)
         }
-        guard !misleadsReader else { return }
+        guard !misleadsReader, model.preferences.hasHeadlines else { return }
         var headline = model.shownHeadline(model.l10n)
         if !headline.isViolation, TextMetrics.width(headline.more) > rect.width - 2 {
             headline.more = model.l10n.fitting(rect.width - 2, buffer.glyphs, tried: 1) {

@@ -51,6 +51,9 @@ struct LargeHeadline: View {
     /// The headline, longest form first: a violation, what the page says or asks, or the news.
     private var headline: (forms: [String], fallback: String, style: StyleRole) {
         let (world, l10n) = (model.world, model.l10n)
+        guard model.preferences.hasHeadlines else {
+            return ([model.focusedPage?.focus.headline].compactMap(\.self), "", .text)
+        }
         if world.verdict.isStopped { return ([], l10n.say("rows.ruleBroken"), .noticeError) }
         func starts(_ text: String) -> [String] {
             let heads: [String] = [":", ":,("].map { marks in
@@ -60,6 +63,7 @@ struct LargeHeadline: View {
         }
         let presentation = model.isOnScript ? model.lessonState.presentation : nil
         var own = [model.tourTitle ?? model.focusedPage?.focus.headline].compactMap(\.self)
+        if model.lessonState.shownTour?.isAtEnd == true { own = [l10n.say("tour.end")] }
         if model.isAtLessonEnd { return (own, l10n.say("focus.remember"), .text) }
         if let question = presentation?.question {
             if presentation?.isAnswered == true {
@@ -92,7 +96,7 @@ struct LargeHeadline: View {
             l10n.brevity = brevity
             return model.shownHeadline(l10n).text
         }
-        return (news, state, .text)
+        return (news.filter { !$0.isEmpty }, state, .text)
     }
 
     /// Replaces dim styles with the normal text style, for a lecture hall.

@@ -85,7 +85,7 @@ struct PanesView: ModelLocalizing {
                 .render(note: namedViewNote, layout, on: &buffer)
             if layout.rect(of: .history) != nil { legendRoom = room }
         }
-        if let picture, model.preferences.showsHints {
+        if let picture, model.preferences.showsHints, model.preferences.hasHeadlines {
             LegendView(of: picture, drawn: symbols, model)
                 .render(layout, room: legendRoom, on: &buffer)
         }
@@ -167,9 +167,7 @@ struct PanesView: ModelLocalizing {
 
     /// Level of detail, filter, and whether the newest row is followed.
     private var historyNote: String {
-        if model.input.isActionListOpen {
-            return model.hasLaterEntries ? say("whatIf.listSoFar") : say("whatIf.listNote")
-        }
+        if model.input.isActionListOpen { return say("whatIf.listNote") }
         // Only mention settings that differ from the default.
         var parts = model.playback.detail == .story ? [] : [model.playback.detail.name(l10n)]
         if !model.filter.isEmpty {

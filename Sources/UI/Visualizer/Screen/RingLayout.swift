@@ -21,7 +21,7 @@ struct RingLayout {
     /// A title, and enough lines to be worth reading.
     private static let leastPaneRows = 9
     private static let fullLegendRows = 6
-    /// The columns for sentences, and for a table of messages or requests.
+    /// The columns for sentences or a list, and for a table of stages or requests.
     private static let leastPaneColumns = (text: 46, table: 70)
     /// A figure's ring is about as high as it is wide.
     private static let figureRows = 27
@@ -70,6 +70,7 @@ struct RingLayout {
     private static func leastColumns(of pane: PaneName, _ needs: ScreenNeeds) -> Int {
         switch pane {
         case .nodes, .log, .history, .why, .invariants, .time: leastPaneColumns.text
+        case .messages where needs.side == .messages: leastPaneColumns.text
         case .snapshots: leastPaneColumns.table
         case .messages: max(leastPaneColumns.table, needs.sideDiagram?.width ?? 0)
         }

@@ -41,6 +41,7 @@ package struct RootView: View {
         }
         SourceView(model: model).render(layout, on: &buffer)
         for mode in model.input.modes.visible { mode.render(model, in: rect, on: &buffer) }
+        guard model.preferences.film == nil else { return view.picture }
         BottomLine(model: model, isOpening: opening?.offersKeys == true)
             .render(in: rect.row(rect.height - 1), on: &buffer)
         return view.picture

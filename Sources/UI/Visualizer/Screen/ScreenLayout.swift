@@ -77,21 +77,23 @@ package struct ScreenLayout: Sendable {
         let hasTabs: Bool = arrangement == .onePane
         let hasCaptions: Bool = needs.captionRows > 0 && !needs.isTour && !needs.isFigure
         let isHall: Bool = arrangement == .hall
-        let hasClockRow: Bool = hasCaptions || hasTabs || isHall
-        let letterRows: Int = isHall ? Self.largeLetterRows(on: screen, needs) : 0
+        let isPlainFilm: Bool = needs.film == .plain
+        let hasLetters: Bool = isHall && !isPlainFilm
+        let hasClockRow: Bool = hasCaptions || hasTabs || isHall || isPlainFilm
+        let isClockAlone: Bool = hasClockRow && !isHall && !isPlainFilm
+        let letterRows: Int = hasLetters ? Self.largeLetterRows(on: screen, needs) : 0
         let headlineRows: Int = screen.height >= Heights.screenWithHeadline ? Heights.headline : 0
-        clockRow = frame.row(isHall ? screen.height - 1 : 0)
-        largeHeadline = frame.dropFirst(rows: hasClockRow && !isHall ? 1 : 0).prefix(
-            rows: letterRows)
+        clockRow = frame.row(hasLetters ? screen.height - 1 : 0)
+        largeHeadline = frame.dropFirst(rows: isClockAlone ? 1 : 0).prefix(rows: letterRows)
         captions = frame.below(largeHeadline).prefix(rows: max(needs.captionRows, headlineRows))
         tabs = frame.below(captions).prefix(rows: hasTabs ? 1 : 0)
-        bottom = screen.row(screen.height - 1)
+        bottom = screen.suffix(rows: isPlainFilm ? 0 : 1)
         status = clockRow
         divider = nothing
         viewNames = nothing
         legend = nothing
 
-        let body: Rect = screen.below(tabs).dropLast(rows: 1)
+        let body: Rect = screen.below(tabs).dropLast(rows: bottom.height)
         let footnote: Int = needs.hasFootnote ? 1 : 0
         let plan = RowPlan(
             rows: body.height - footnote, hasStatus: !hasClockRow, screen: screen.size, arrangement,
@@ -124,7 +126,7 @@ package struct ScreenLayout: Sendable {
             needs.hasPageView || needs.lesson != nil && (needs.isZoomed || needs.focus == .why)
         let hasRoomForAll = screen.height >= RowPlan.tallScreen
         let hasLetters: Bool = showsOnlyTable || lessonKeepsThem || hasRoomForAll
-        return hasLetters ? LargeHeadline.rows(on: screen.size) : 0
+        return hasLetters || needs.film != nil ? LargeHeadline.rows(on: screen.size) : 0
     }
 
     private static func tableParts(_ arrangement: Arrangement, _ needs: ScreenNeeds)
@@ -236,7 +238,7 @@ extension Rect {
     private static let widthForWideMargins = 100
 
     /// The part of the screen for views that leave one blank column on each side by themselves.
-    var withinMargins: Rect { width >= Self.widthForWideMargins ? inset(columns: 1) : self }
+    package var withinMargins: Rect { width >= Self.widthForWideMargins ? inset(columns: 1) : self }
 
     /// The rows that follow another rectangle.
     func below(_ other: Rect) -> Rect { dropFirst(rows: other.maxY - y) }

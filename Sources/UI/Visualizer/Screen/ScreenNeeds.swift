@@ -1,5 +1,6 @@
 import RaftSim
 import Scenes
+import SideViews
 import TerminalUI
 
 /// What the layout has to find room for.
@@ -28,8 +29,10 @@ struct ScreenNeeds {
     var hasEvents = true
     /// Whether it is for a figure, which can have as many rows as it needs.
     var isFigure = false
+    var film: FilmLook?
     /// Whether a focused page has the timeline; nil without one.
     var wantsTimeline: Bool?
+    var side = SideView.messages
     /// The size that the side view's diagram needs, whether or not that view is shown.
     var sideDiagram: Size?
 
@@ -58,9 +61,12 @@ extension ScreenNeeds {
         let page: FocusedPage? = model.focusedPage
         nodes = model.world.nodes.count
         groups = pictured.lessonViewpoint.rowGroups(in: pictured.world).count
-        captionRows = CaptionView.rows(model, in: model.size)
+        captionRows = max(
+            CaptionView.rows(model, in: model.size), model.preferences.filmCaptionRows)
+        film = model.preferences.film
         focus = model.selection.focus
-        isZoomed = model.selection.isZoomed
+        // A film that is too small for the hall must still leave out History.
+        isZoomed = model.selection.isZoomed || film != nil && focus == .nodes
         hasFullLegend = model.preferences.hasFullLegend
         lesson = model.lessonExtent
         self.page = page?.focus
@@ -78,6 +84,7 @@ extension ScreenNeeds {
         isFigure = model.preferences.isFigure
         wantsTimeline = page?.shows(.timeline) ?? (isFigure || isTour ? false : nil)
         wantsRing = model.wantsRing
+        side = model.selection.side
         sideDiagram = model.selection.side.diagramSize(in: model.world)
         guard hasPageView,
             let rows = model.selection.side.pageRows(of: model.target, in: model.world, model.l10n)

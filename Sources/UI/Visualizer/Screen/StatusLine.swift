@@ -39,12 +39,29 @@ struct StatusLine: ModelLocalizing {
             layout.status == layout.clockRow ? ClockView(model: model).reservedColumns : 0
         let isHall: Bool = layout.arrangement == .hall
         room = layout.status.inset(columns: 1).dropLast(columns: clock)
-            .dropFirst(columns: isHall ? Self.columnsForKeys : 0)
+            .dropFirst(
+                columns: isHall ? Self.columnsForKeys : Self.columnsForHeadline(model, layout))
+        guard !model.preferences.isFigure, model.preferences.film == nil else {
+            // A reader needs only what a caption may refer to.
+            let hasWords: Bool =
+                model.preferences.hasHeadlines && layout.captions.y != layout.status.y
+            line = fit(hasWords && model.focusedPage != nil ? verdict + majority : [])
+            return
+        }
         guard !isHall else {
             line = fit(warnings + leadership + majority)
             return
         }
         line = fit(warnings + leadership + cluster + majority + position + speed + minorParts)
+    }
+
+    /// A page's headline shares the clock's row, and is never cut.
+    private static func columnsForHeadline(_ model: Model, _ layout: ScreenLayout) -> Int {
+        guard layout.status == layout.clockRow, let headline = model.focusedPage?.focus.headline
+        else {
+            return 0
+        }
+        return TextMetrics.width(headline, glyphs: model.glyphs) + 2
     }
 
     func render(on buffer: inout ScreenBuffer) { line.render(in: area, on: &buffer) }
@@ -154,10 +171,7 @@ struct StatusLine: ModelLocalizing {
     /// What is wrong with the run or its recording, and what will stop it. These come first.
     private var warnings: [Part] {
         let problem = model.recording.problem.map { _ in say("status.notRecorded") }
-        let texts: [String?] = [problem, InvariantFormatter(l10n).label(model.world.verdict)]
-        var parts: [Part] = texts.compactMap(\.self).map {
-            Part(forms: [" \($0) "], style: .invariantBroken, modifiers: .bold, place: .warning)
-        }
+        var parts: [Part] = alarm(problem) + verdict
         if model.world.options.timeouts == .manual {
             parts.append(Part(forms: forms("manual.status"), style: .text, place: .warning))
         }
@@ -170,12 +184,21 @@ struct StatusLine: ModelLocalizing {
         return parts
     }
 
+    private var verdict: [Part] { alarm(InvariantFormatter(l10n).label(model.world.verdict)) }
+
+    private func alarm(_ text: String?) -> [Part] {
+        guard let text else { return [] }
+        return [
+            Part(forms: [" \(text) "], style: .invariantBroken, modifiers: .bold, place: .warning)
+        ]
+    }
+
     /// The speed, unless it is the usual one.
     private var speed: [Part] {
         let tempo: Tempo = model.playback.tempo
         let isUsual: Bool = tempo.isAutomatic && tempo.doublings == 0
         let isStillPage: Bool = model.focusedPage != nil && !model.playback.isPlaying
-        guard !isUsual, !isStillPage, !model.preferences.isFigure else { return [] }
+        guard !isUsual, !isStillPage else { return [] }
         return [Part(forms: SpeedFormatter(l10n).labels(tempo), place: .speed)]
     }
 

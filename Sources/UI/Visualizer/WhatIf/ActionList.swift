@@ -17,10 +17,8 @@ struct ActionList: Mode {
         switch action {
         case .searchNext: find(forward: true, in: model)
         case .searchPrevious: find(forward: false, in: model)
-        case .goStart: model.pastEntries().prefix(1).map(Effect.selectEntry)
-        // The list ends at the cursor, so only going to the tip brings the later entries into it.
-        case .goTip where !model.hasLaterEntries:
-            model.pastEntries().suffix(1).map(Effect.selectEntry)
+        case .goStart: model.allEntries().prefix(1).map(Effect.selectEntry)
+        case .goTip: model.allEntries().suffix(1).map(Effect.selectEntry)
         default: model.rowsMoved(by: action).map { move(by: $0, in: model) }
         }
     }
@@ -40,14 +38,14 @@ struct ActionList: Mode {
     }
 
     private func move(by rows: Int, in model: Model) -> [Effect] {
-        let entries = model.pastEntries()
+        let entries = model.allEntries()
         guard !entries.isEmpty else { return [] }
         let here = model.selection.entry.flatMap(entries.lastIndex) ?? entries.count
         return [.selectEntry(entries[min(max(here + rows, 0), entries.count - 1)])]
     }
 
     private func find(forward: Bool, in model: Model) -> [Effect] {
-        guard let entry = model.nextMatch(among: model.pastEntries(), forward: forward) else {
+        guard let entry = model.nextMatch(among: model.allEntries(), forward: forward) else {
             return [.show(model.noMatch(forward: forward))]
         }
         return [.selectEntry(entry)]

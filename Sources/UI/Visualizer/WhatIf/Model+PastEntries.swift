@@ -5,12 +5,17 @@ import RaftSim
 extension Model {
     /// The captions, marks and questions up to the cursor and, if asked, the actions, in order.
     func pastEntries(withActions: Bool = true) -> [PastEntry] {
+        allEntries(withActions: withActions).filter { $0.move <= history.moves }
+    }
+
+    /// The same for the whole branch.
+    func allEntries(withActions: Bool = true) -> [PastEntry] {
         let notes = runner.narrationHere.filter { $0.narration.removableText != nil }.map {
             PastEntry(moves: $0.place.moves...$0.place.moves, narrated: $0)
         }
         let actions = withActions ? history.actionRows(splitAfter: Set(notes.map(\.move))) : []
         // The sort is stable, so narration stays in order after the action of its move.
-        return (actions + notes).filter { $0.move <= history.moves }.sorted { $0.move < $1.move }
+        return (actions + notes).sorted { $0.move < $1.move }
     }
 
     /// The entry that is selected in History, or the action that the Why pane explains.

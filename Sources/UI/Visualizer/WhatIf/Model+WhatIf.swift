@@ -9,9 +9,8 @@ extension Model {
         pause()
         selection.focus = .history
         let entries: [PastEntry] = pastEntries()
-        guard let latest = entries.last else {
-            guard hasLaterEntries else { return showError(l10n.say("whatIf.nothingYet")) }
-            return showNotice(l10n.say("whatIf.moreLater", ["key": l10n.key(.goTip)]))
+        guard let latest = entries.last ?? allEntries().first else {
+            return showError(l10n.say("whatIf.nothingYet"))
         }
         let visited: PastEntry? = visitedPage?.captions.last.flatMap { caption in
             entries.last { $0.narrated?.order == caption.order }
@@ -20,14 +19,6 @@ extension Model {
         let action: PastEntry? = entries.last { $0.narrated == nil }
         select(visited ?? (lessonState.script == nil ? latest : action ?? latest))
         open(ActionList())
-    }
-
-    /// Whether actions or captions follow the cursor, where the list ends.
-    var hasLaterEntries: Bool {
-        history.actionMoves.contains { $0 > history.moves }
-            || runner.narrationHere.contains {
-                $0.narration.isCaption && $0.place.moves > history.moves
-            }
     }
 
     mutating func select(_ entry: PastEntry) {
@@ -87,7 +78,8 @@ extension Model {
     private func command(typed line: String, replacing old: PastAction?) throws(Notice)
         -> ParsedLine
     {
-        let command = parse(line)
+        let isBareCommand: Bool = ["put ", "get ", "delete "].contains(where: line.hasPrefix)
+        let command = parse(isBareCommand && !world.isObserved ? "propose leader \(line)" : line)
         let hasOwnMoment = line.hasPrefix("@")
         let isCaption = Narration(unquoted: line) != nil
         guard !line.isEmpty, !hasOwnMoment, !isCaption, command.isInsertable else {

@@ -295,7 +295,7 @@ enum HistoryLine: Hashable {
         _ range: Range<Int>, of rows: VisibleRows, _ model: Model, hasEntries: Bool,
         isFocused: Bool
     ) -> [HistoryLine] {
-        if model.input.isActionListOpen { return model.pastEntries().map(HistoryLine.entry) }
+        if model.input.isActionListOpen { return model.allEntries().map(HistoryLine.entry) }
         let listsAll = isFocused && model.filter.isEmpty
         let entries = (hasEntries ? model.pastEntries(withActions: listsAll) : []).filter {
             guard case .mark(let name)? = $0.narrated?.narration else { return listsAll }

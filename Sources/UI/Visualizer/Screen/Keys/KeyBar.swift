@@ -120,6 +120,7 @@ struct KeyBar {
         switch action {
         case .faster: KeyHint.speed(in: model)
         case .picture where model.reasonAgainstRing != nil: nil
+        case .picture where model.selection.picture == .ring && model.layout?.ring == nil: nil
         case .command: KeyHint.caption(in: model)
         default: KeyHint(action, namesNode: isRoomy, in: model)
         }

@@ -10,6 +10,7 @@ struct ExportCommand: ParsableCommand, ValidatedCommand {
 
     /// A browser must hold a whole page or ladder in memory, so they have the lowest limit.
     static let pageStepLimit = 500_000
+    private static let stepLimit = 4_000_000
 
     @OptionGroup var language: LanguageOptions
 
@@ -81,9 +82,23 @@ struct ExportCommand: ParsableCommand, ValidatedCommand {
     var rules: RuleSet?
 
     @Option(help: .say("cli.export.size"), transform: ExportCommand.size)
-    var size: TerminalUI.Size?
+    var size: SizeOption?
 
-    private var screenSize: TerminalUI.Size { size ?? ScreenAnimation.Settings().size }
+    /// A size, or for figures, only a width.
+    struct SizeOption {
+        let width: Int
+        let height: Int?
+
+        var whole: TerminalUI.Size? { height.map { TerminalUI.Size(width: width, height: $0) } }
+    }
+
+    private var screenSize: TerminalUI.Size { size?.whole ?? ScreenAnimation.Settings().size }
+
+    @Flag(help: .say("cli.export.hall"))
+    var hall = false
+
+    @Flag(inversion: .prefixedNo, help: .say("cli.export.headlines"))
+    var headlines: Bool?
 
     @Option(help: .say("cli.export.picture"))
     var picture: PictureKind?
@@ -137,6 +152,15 @@ struct ExportCommand: ParsableCommand, ValidatedCommand {
             throw ValidationError(say("cli.export.isText", ["file": file]))
         }
         let hasFigure: Bool = svg != nil || png != nil || markdown != nil
+        try reject(say("cli.export.hallAlone"), if: hall && film == nil)
+        try reject(
+            say("cli.export.headlinesAlone"), if: headlines != nil && film == nil && markdown == nil
+        )
+        let hasOnlyWidth: Bool = size != nil && size?.height == nil
+        let needsHeight: Bool = outputs.contains {
+            ![.article, .transcript].contains($0.kind.traits.kind)
+        }
+        try reject(say("cli.export.widthAlone"), if: hasOnlyWidth && needsHeight)
         try reject(say("cli.export.ladderAlone"), if: ladder && !hasFigure)
         try reject(say("cli.export.figuresAlone"), if: figures != nil && markdown == nil)
         try reject(say("cli.export.imageToTerminal"), if: png == "-" && isatty(STDOUT_FILENO) == 1)
@@ -166,19 +190,11 @@ struct ExportCommand: ParsableCommand, ValidatedCommand {
         return absolute(target) == absolute(other) || TextFile.isSame(target, asAnyOf: [other])
     }
 
-    private enum Kind {
-        case cast, vtt, film, svg, png, html, live, text, ndjson, frame, markdown
-
-        var isArticle: Bool { [.html, .live, .markdown].contains(self) }
-    }
-
-    /// Nil if the film is an SVG.
-    private var videoFormat: VideoEncoder.Format? { film.flatMap(VideoEncoder.Format.init(named:)) }
-
     /// The requested outputs and their destinations.
-    private var outputs: [(kind: Kind, target: String)] {
-        let all: [(Kind, String?)] = [
-            (.cast, cast), (.vtt, vtt), (.film, film), (.svg, svg), (.html, html), (.live, live),
+    private var outputs: [(kind: ExportFormat, target: String)] {
+        let all: [(ExportFormat, String?)] = [
+            (.cast, cast), (.vtt, vtt), (ExportFormat(film: film ?? ""), film), (.svg, svg),
+            (.html, html), (.live, live),
             (.text, text), (.ndjson, ndjson), (.frame, frame), (.png, png), (.markdown, markdown),
         ]
         return all.compactMap { kind, target in target.map { (kind, $0) } }
@@ -188,10 +204,11 @@ struct ExportCommand: ParsableCommand, ValidatedCommand {
 
     func run() throws {
         let progress = ExportProgress()
-        let tools: [ImageTool] = try outputs.flatMap {
-            try check($0.target, for: $0.kind, progress)
-        }
-        let theme = try chosenTheme()
+        for output in outputs { try check(output.target, for: output.kind, progress) }
+        let theme = try self.theme(named: theme)
+        let look: FigureLook = try figureLook(progress)
+        let figuresTheme: Theme? =
+            look.theme == self.theme ? theme : try self.theme(named: look.theme)
         if let site { return try SiteExport(folder: site, names: files, theme: theme).run() }
         let loaded = try file.map { try ScriptSource.load($0, chapter: from) } ?? .playground()
         let source = try loaded.running(under: rules)
@@ -209,10 +226,6 @@ struct ExportCommand: ParsableCommand, ValidatedCommand {
         if live != nil, walkthrough.runner.history?.world.isObserved == true {
             throw reportError(say("cli.export.onlyWatched", ["file": source.name]))
         }
-        if !tools.isEmpty {
-            let captions: [String] = walkthrough.items.compactMap(\.narration.removableText)
-            ImageTool.warnOfMissingFont(for: captions.joined() + (walkthrough.title ?? ""))
-        }
         let page =
             live == nil ? nil : LivePage(engine: try EngineFile.load(), isPlayground: file == nil)
         do {
@@ -225,17 +238,20 @@ struct ExportCommand: ParsableCommand, ValidatedCommand {
                 for output in outputs { try checkSize(output.kind, script, span) }
             }
             // The playground has no story to tell.
-            let hasArticle: Bool = file != nil && outputs.contains { $0.kind.isArticle }
+            let hasArticle: Bool =
+                file != nil && outputs.contains { $0.kind.traits.kind == .article }
             let article = progress.showing(source.name) {
                 hasArticle ? script.captioned(span) : (script: script, span: span)
             }
             for (kind, target) in outputs {
-                let (script, span) = kind.isArticle ? article : (script, span)
+                let (script, span) = kind.traits.kind == .article ? article : (script, span)
                 let product: Product = progress.showing(target == "-" ? source.name : target) {
-                    make(kind, script, span, named: source.fallbackTitle, page, theme)
+                    make(
+                        kind, script, span, named: source.fallbackTitle, page, look,
+                        kind == .markdown ? figuresTheme : theme)
                 }
                 try save(product, to: target, as: kind, progress)
-                warnIfMisnamed(target, for: kind)
+                if kind.traits.file != .other { kind.warning(ofName: target).map(printError) }
             }
             summarize(article.span, titled: script.title ?? source.publicName)
         } catch let error as ExportError {
@@ -246,48 +262,40 @@ struct ExportCommand: ParsableCommand, ValidatedCommand {
     private enum Product {
         case text(String)
         case film(AnimatedSVG)
-        case article(MarkdownArticle)
+        case article(MarkdownArticle, FigureLook)
         case png(svg: String)
-        case video(FilmFrames, VideoEncoder.Format)
+        case video(FilmFrames)
     }
 
     /// Checks that an output may be written, and that the programs for it are installed.
-    /// - Returns: those programs.
-    private func check(_ target: String, for kind: Kind, _ progress: ExportProgress) throws
-        -> [ImageTool]
+    private func check(_ target: String, for kind: ExportFormat, _ progress: ExportProgress) throws
     {
-        var tools: [ImageTool] = []
-        if kind == .markdown {
-            let files = try MarkdownFiles(path: target, format: figures, progress: progress)
-            if files.format == .png { tools = [.rasterizer] }
-        } else {
+        guard kind == .markdown else {
             try OutputFile.check(target, for: format(of: kind))
-            if kind == .png { tools = [.rasterizer] }
-            if kind == .film, videoFormat != nil { tools = [.rasterizer, .encoder] }
+            try ImageTool.require(kind.traits.tools, for: target)
+            if kind == .mp4 { _ = try VideoEncoder.Format.mp4(for: target) }
+            return
         }
-        try ImageTool.require(tools, for: target)
-        return tools
+        let files = try MarkdownFiles(path: target, format: figures, progress: progress)
+        try ImageTool.require(files.format == .png ? [.rasterizer] : [], for: target)
     }
 
-    private func warnIfMisnamed(_ target: String, for kind: Kind) {
-        let images: [String] = ["svg", "gif", "png", "jpg", "jpeg", "webp", "pdf", "mp4", "webm"]
-        let suffix: String = URL(fileURLWithPath: target).pathExtension.lowercased()
-        let written: String? =
-            switch kind {
-            case .svg: "svg"
-            case .png: "png"
-            case .film: videoFormat?.rawValue ?? "svg"
-            case .cast, .vtt, .html, .live, .text, .ndjson, .frame, .markdown: nil
-            }
-        guard images.contains(suffix), suffix != written else { return }
-        printError(
-            written == "svg"
-                ? say("cli.export.onlySVG", ["file": target])
-                : say("cli.export.misnamed", ["file": target, "format": suffix.uppercased()]))
+    /// How the article's figures were made last time, except for what the options say now.
+    private func figureLook(_ progress: ExportProgress) throws -> FigureLook {
+        let files = try markdown.map {
+            try MarkdownFiles(path: $0, format: figures, progress: progress)
+        }
+        var look: FigureLook = files?.formerLook ?? FigureLook()
+        look.format = figures?.rawValue ?? look.format
+        look.theme = theme ?? look.theme
+        look.width = size?.width ?? look.width
+        look.picture = picture?.rawValue ?? look.picture
+        look.headlines = headlines ?? look.headlines
+        return look
     }
 
     /// Tells a person, but not a script, what was written.
-    private func confirm(_ target: String, as kind: Kind) {
+    private func confirm(_ target: String, as kind: ExportFormat) {
         guard target != "-", isatty(STDERR_FILENO) == 1 else { return }
         printError(
             kind == .cast
@@ -298,23 +306,24 @@ struct ExportCommand: ParsableCommand, ValidatedCommand {
     /// Says what was exported, unless that is one picture or goes into a pipe.
     private func summarize(_ span: ExportSource.Span, titled title: String) {
         let hasPages: Bool = outputs.contains {
-            $0.target != "-" && ![.svg, .png, .frame].contains($0.kind)
+            $0.target != "-" && $0.kind.traits.kind != .still
         }
         guard hasPages, file != nil else { return }
         printError(say("cli.export.took", count: span.pageCount, ["title": title]))
     }
 
     private func save(
-        _ product: Product, to target: String, as kind: Kind, _ progress: ExportProgress
+        _ product: Product, to target: String, as kind: ExportFormat, _ progress: ExportProgress
     ) throws {
         let name: String = target == "-" ? say("cli.file.standardOutput") : target
         let images = ImageExport(target: name, progress: progress)
         switch product {
         case .png(let svg): try OutputFile.write(image: images.pngs(of: [svg])[0], to: target)
-        case .video(let frames, let format):
+        case .video(let frames):
+            let format: VideoEncoder.Format = kind == .gif ? .gif : try .mp4(for: target)
             try OutputFile.write(image: images.video(of: frames, as: format), to: target)
         case .text(let text): try OutputFile.write(text, to: target, as: format(of: kind))
-        case .article(let article): return try save(article, to: target, progress)
+        case .article(let article, let look): return try save(article, look, to: target, progress)
         case .film(let film):
             try OutputFile.write(film.svg, to: target, as: format(of: kind))
             guard film.droppedFrames > 0 else { break }
@@ -325,11 +334,15 @@ struct ExportCommand: ParsableCommand, ValidatedCommand {
         confirm(target, as: kind)
     }
 
-    private func save(_ article: MarkdownArticle, to target: String, _ progress: ExportProgress)
+    private func save(
+        _ article: MarkdownArticle, _ look: FigureLook, to target: String,
+        _ progress: ExportProgress
+    )
         throws
     {
         let files = try MarkdownFiles(path: target, format: figures, progress: progress)
         let report: MarkdownFiles.Report = try files.write(article)
+        try look.save(in: report.folder)
         if report.hasRewrittenText { confirm(target, as: .markdown) }
         for line in article.linesWithoutInspector {
             printError(say("cli.export.noInspector", ["file": file ?? "", "line": line]))
@@ -343,30 +356,25 @@ struct ExportCommand: ParsableCommand, ValidatedCommand {
         if isOutputTaken { printError(markdown) } else { printExport(markdown + "\n") }
     }
 
-    private func checkSize(_ kind: Kind, _ script: ExportSource, _ span: ExportSource.Span) throws {
-        switch kind {
-        case .html, .live:
-            try script.checkSize(of: span, limit: Self.pageStepLimit, skipsIdle: true)
-        case .svg where ladder, .png where ladder, .markdown where ladder:
-            try script.checkSize(of: span, limit: Self.pageStepLimit, skipsIdle: detail != .phases)
-        case .cast, .vtt, .film: try script.checkSize(of: span, limit: 4_000_000, skipsIdle: true)
-        case .text, .ndjson: try script.checkSize(of: span, limit: 4_000_000, skipsIdle: false)
-        case .svg, .png, .frame, .markdown: break
+    private func checkSize(_ kind: ExportFormat, _ script: ExportSource, _ span: ExportSource.Span)
+        throws
+    {
+        let isLadder: Bool = ladder && [.svg, .png, .markdown].contains(kind)
+        if isLadder || kind == .html || kind == .live {
+            let skipsIdle: Bool = !isLadder || detail != .phases
+            return try script.checkSize(of: span, limit: Self.pageStepLimit, skipsIdle: skipsIdle)
         }
+        let isTranscript: Bool = kind.traits.kind == .transcript
+        guard isTranscript || kind.traits.framesPerSecond != nil else { return }
+        try script.checkSize(of: span, limit: Self.stepLimit, skipsIdle: !isTranscript)
     }
 
-    private func format(of kind: Kind) -> OutputFile.Format {
-        switch kind {
-        case .png: .image
-        case .film: videoFormat == nil ? .markup : .image
-        case .svg, .html, .live: .markup
-        case .frame: .frame(rows: screenSize.height)
-        case .cast, .vtt, .text, .ndjson, .markdown: .other
-        }
+    private func format(of kind: ExportFormat) -> OutputFile.Format {
+        kind == .frame ? .frame(rows: screenSize.height) : kind.traits.file
     }
 
-    /// The theme that `--theme` names: a built-in one, or one of the user's own.
-    private func chosenTheme() throws -> Theme? {
+    /// A built-in theme, or one of the user's own.
+    private func theme(named theme: String?) throws -> Theme? {
         guard let theme else { return nil }
         let library = ThemeLibrary(folder: ConfigFolder().themes)
         guard let entry = library.named(theme) else {
@@ -384,19 +392,23 @@ struct ExportCommand: ParsableCommand, ValidatedCommand {
         }
     }
 
-    private func colorDepth(of kind: Kind) -> ColorDepth {
+    private func colorDepth(of kind: ExportFormat) -> ColorDepth {
         kind == .cast ? ColorDepth(name: color) ?? .trueColor : .trueColor
     }
 
-    private func settings(for kind: Kind, _ theme: Theme) -> ScreenAnimation.Settings {
+    private func settings(for kind: ExportFormat, _ script: ExportSource, _ theme: Theme)
+        -> ScreenAnimation.Settings
+    {
         var settings = ScreenAnimation.Settings()
         settings.size = screenSize
-        settings.glyphs = ascii ? .ascii : .unicode
-        // An animated SVG contains every frame, so it has fewer by default.
-        settings.framesPerSecond = fps ?? (kind == .film ? 4 : 10)
-        if kind == .film, let most = videoFormat?.mostFramesPerSecond {
-            settings.framesPerSecond = min(settings.framesPerSecond, most)
+        if kind.traits.kind == .film {
+            settings.film = hall ? .hall : .plain
+            settings.size = size?.whole ?? ScreenAnimation.Settings.filmSize(of: script)
+            settings.hasHeadlines = headlines ?? true
         }
+        settings.glyphs = ascii ? .ascii : .unicode
+        let rate: Int = fps ?? kind.traits.framesPerSecond ?? settings.framesPerSecond
+        settings.framesPerSecond = kind == .gif ? min(rate, VideoEncoder.mostGIFFrames) : rate
         settings.idleLimit = idleLimit.microseconds
         settings.speed = speed
         settings.hasCaptions = captions
@@ -406,12 +418,28 @@ struct ExportCommand: ParsableCommand, ValidatedCommand {
         return settings
     }
 
-    private func make(
-        _ kind: Kind, _ script: ExportSource, _ span: ExportSource.Span, named name: String,
-        _ page: LivePage?, _ chosen: Theme?
+    private func article(
+        _ script: ExportSource, _ span: ExportSource.Span, _ look: FigureLook, _ chosen: Theme?
     ) -> Product {
         let theme = chosen ?? Theme.builtIn("default-dark")
-        let settings: ScreenAnimation.Settings = settings(for: kind, theme)
+        var settings: ScreenAnimation.Settings = settings(for: .markdown, script, theme)
+        settings.picture = look.picture.flatMap(PictureKind.init)
+        settings.hasHeadlines = look.headlines ?? true
+        var options = MarkdownArticle.Options(theme: theme)
+        options.columns = look.width
+        options.hasLadderCaptions = captions
+        if ladder { options.ladders = detail.map { [$0] } ?? [.messages, .story] }
+        let story: ExportSource.Span = from == nil ? script.skippingSetup(of: span) : span
+        return .article(
+            MarkdownArticle(script, span: story, settings: settings, options: options), look)
+    }
+
+    private func make(
+        _ kind: ExportFormat, _ script: ExportSource, _ span: ExportSource.Span, named name: String,
+        _ page: LivePage?, _ look: FigureLook, _ chosen: Theme?
+    ) -> Product {
+        let theme = chosen ?? Theme.builtIn("default-dark")
+        let settings: ScreenAnimation.Settings = settings(for: kind, script, theme)
         let depth: ColorDepth = colorDepth(of: kind)
         let story: ExportSource.Span = from == nil ? script.skippingSetup(of: span) : span
         let title: String = script.title ?? name
@@ -421,22 +449,14 @@ struct ExportCommand: ParsableCommand, ValidatedCommand {
                 ScreenAnimation.asciicast(
                     script, span: story, settings: settings, theme: theme, depth: depth))
         case .vtt: return .text(ScreenAnimation.subtitles(script, span: story, settings: settings))
+        case .gif, .mp4:
+            var source: ExportSource = script
+            source.progress = { script.progress($0 * ImageExport.filmStages.laidOut / 100) }
+            return .video(FilmFrames(source, span: story, settings: settings, theme: theme))
         case .film:
-            if let videoFormat {
-                var source: ExportSource = script
-                source.progress = { script.progress($0 * ImageExport.filmStages.laidOut / 100) }
-                let frames = FilmFrames(source, span: story, settings: settings, theme: theme)
-                return .video(frames, videoFormat)
-            }
             return .film(
                 AnimatedSVG(script, span: story, settings: settings, theme: theme, title: title))
-        case .markdown:
-            var options = MarkdownArticle.Options(theme: theme)
-            options.columns = size?.width
-            options.hasLadderCaptions = captions
-            if ladder { options.ladders = detail.map { [$0] } ?? [.messages, .story] }
-            return .article(
-                MarkdownArticle(script, span: story, settings: settings, options: options))
+        case .markdown: return article(script, span, look, chosen)
         case .svg, .png:
             let svg: String =
                 ladder
@@ -461,12 +481,16 @@ struct ExportCommand: ParsableCommand, ValidatedCommand {
 
     // MARK: Option values
 
-    private static func size(_ text: String) throws -> TerminalUI.Size {
-        let parts = text.split(separator: "x", omittingEmptySubsequences: false)
-        guard parts.count == 2, let width = Int(parts[0]), let height = Int(parts[1]),
-            (20...500).contains(width), (8...200).contains(height)
-        else { throw ValidationError(say("cli.export.badSize")) }
-        return TerminalUI.Size(width: width, height: height)
+    private static func size(_ text: String) throws -> SizeOption {
+        let numbers: [Int?] = text.split(separator: "x", omittingEmptySubsequences: false).map {
+            Int($0)
+        }
+        let limits: [ClosedRange<Int>] = [20...500, 8...200]
+        let areValid: Bool = zip(numbers, limits).allSatisfy { $0.map($1.contains) == true }
+        guard numbers.count <= limits.count, areValid, let width = numbers[0] else {
+            throw ValidationError(say("cli.export.badSize"))
+        }
+        return SizeOption(width: width, height: numbers.count > 1 ? numbers[1] : nil)
     }
 
     private static func valid<Value>(_ value: Value?, else error: String) throws -> Value {
