@@ -33,6 +33,9 @@ extension Simulation {
         return (timers.filter { $0.left == least }.map(\.node), least)
     }
 
+    /// Whether no timer starts an election.
+    package var electsOnlyByHand: Bool { options.timeouts == .manual || pace == .manual }
+
     /// Whether manual timeouts are all that keeps some voter from starting an election: no
     /// heartbeats reset its timer.
     package var awaitsManualTimeout: Bool {

@@ -84,7 +84,7 @@ package final class Scene: Localizing {
     /// Whether messages take time to travel. If not, they wait until somebody delivers them.
     package var hasTravelTimes: Bool {
         switch cluster.world.source {
-        case .simulated: cluster.world.setup.pace == .auto
+        case .simulated: cluster.world.pace == .auto
         case .attached, .log: false
         }
     }

@@ -122,6 +122,7 @@ extension GroundTruth {
         case .nobodyElectable: return nobodyIsElectable
         case .leaderless: return !hasLeader
         case .manualTimeouts: return !hasLeader && world.options.timeouts == .manual
+        case .manualPace: return !hasLeader && world.pace == .manual
         case .nextTimeout(let first): return !hasLeader && NodeSet(first) == firstTimers
         }
     }

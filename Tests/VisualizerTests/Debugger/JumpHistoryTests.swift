@@ -116,7 +116,7 @@ struct JumpHistoryTests {
             model: lived(),
             terminal: InMemoryTerminal(
                 size: Size(width: 120, height: 40),
-                keys: [.character("^")] + wait + [.character("^")] + wait),
+                keys: [.character("§")] + wait + [.character("§")] + wait),
             clock: {
                 time += 50_000
                 return time

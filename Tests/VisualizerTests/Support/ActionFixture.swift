@@ -204,6 +204,14 @@ struct ActionFixture: Sendable {
             ActionFixture(
                 before: keys("2"), holds: { $1.world.nodes[1].peer.raft.role == .candidate },
                 disabled: down)
+        case .beat:
+            ActionFixture(
+                session: leader + "\nset pace=manual",
+                holds: {
+                    $1.world.network.sentByKind[.heartbeat]
+                        > $0.world.network.sentByKind[.heartbeat]
+                },
+                disabled: Disabled(reason: "there is no leader"))
         case .freeze:
             ActionFixture(
                 before: keys("2"), holds: { $1.world.nodes[1].isFrozen },

@@ -27,7 +27,7 @@ extension Grammar {
         },
         CommandRow(
             "set", "OPTION=VALUE ...",
-            example: "set loss=5% prevote=on", offers: optionWords, parse: set),
+            example: "set loss=5% prevote=on", offers: optionWords + ["pace="], parse: set),
     ]
 
     /// The settings that only `cluster` takes, in addition to the options.
@@ -111,7 +111,8 @@ extension Grammar {
             let (name, value) = try reader.assignment(.a(.option))
             try settings.checkUnique(name)
             let isFixed = OptionRow.named(String(name.text))?.mayChange == false
-            if isFixed || planNames.contains(String(name.text)) {
+            let isPace: Bool = name.text == ClusterPlan.paceName
+            if isFixed || planNames.contains(String(name.text)) && !isPace {
                 throw name.fail(.isFixed, expected: .a(.inClusterLine))
             }
             try settings.add(name, value, alsoKnown: [])

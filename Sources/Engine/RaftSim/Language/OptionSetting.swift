@@ -13,7 +13,7 @@ public struct OptionSetting: Hashable, Sendable {
     }
 
     var row: OptionRow {
-        guard let row = OptionRow.named(name) else {
+        guard let row = OptionRow.tableWithPace.first(where: { $0.name == name }) else {
             preconditionFailure("no option is called \(name)")
         }
         return row
@@ -21,8 +21,9 @@ public struct OptionSetting: Hashable, Sendable {
 
     /// Parses the value of a known option. An error points at the value or at the name.
     init(name: SourceWord, value: SourceWord, alsoKnown: [String]) throws(ParseError) {
-        guard let row = OptionRow.named(String(name.text)) else {
-            throw name.fail(.isNo(.option), among: OptionRow.table.map({ $0.name }) + alsoKnown)
+        let rows: [OptionRow] = OptionRow.tableWithPace
+        guard let row = rows.first(where: { $0.name == name.text }) else {
+            throw name.fail(.isNo(.option), among: rows.map({ $0.name }) + alsoKnown)
         }
         self.init(named: row.name, try row.kind.parse(value))
     }
@@ -45,7 +46,7 @@ extension OptionKind {
         case .share: .a(.share)
         case .start: .a(.start)
         case .speed: .a(.speed)
-        case .flag, .reads, .machine, .engine, .detail, .words, .timeouts: .either(words)
+        case .flag, .reads, .machine, .engine, .detail, .words, .timeouts, .pace: .either(words)
         }
     }
 
@@ -83,6 +84,7 @@ extension OptionKind {
         case .detail: Detail(rawValue: String(text)).map { .detail($0) }
         case .words: Wording(rawValue: String(text)).map { .words($0) }
         case .timeouts: TimeoutMode(rawValue: String(text)).map { .timeouts($0) }
+        case .pace: [Pace.auto, .manual].first { $0.rawValue == text }.map { .pace($0) }
         }
     }
 

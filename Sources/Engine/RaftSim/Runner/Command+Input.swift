@@ -97,8 +97,9 @@ extension Input: CustomStringConvertible {
     /// The script line for this input.
     public var description: String {
         guard case .setOptions(let options) = self else { return "\(Command(self))" }
+        let pace: [OptionRow] = options.pace == nil ? [] : [OptionRow.pace]
         return "set "
-            + OptionRow.table.filter({ $0.mayChange })
+            + (OptionRow.table.filter({ $0.mayChange }) + pace)
             .map { "\($0.name)=\($0.text(in: options))" }.joined(separator: " ")
     }
 }
@@ -218,9 +219,10 @@ extension Input {
     /// `options`.
     public func line(changing options: Options) -> String {
         guard case .setOptions(let new) = self else { return description }
-        let changed = OptionRow.table.filter {
+        var changed = OptionRow.table.filter {
             $0.mayChange && $0.text(in: new) != $0.text(in: options)
         }
+        if new.pace != options.pace { changed.append(OptionRow.pace) }
         return (["set"] + changed.map { "\($0.name)=\($0.text(in: new))" }).joined(separator: " ")
     }
 }

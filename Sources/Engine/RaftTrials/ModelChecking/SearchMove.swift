@@ -91,11 +91,11 @@ extension Simulation {
         var timeless = options
         // A follower cannot be told to end its lease while reads depend on that lease.
         if timeless.raft.protectsLeader { timeless.reads = .quorum }
-        if setup.pace == .auto {
+        if isTimed {
             (timeless.disk, timeless.loss, timeless.duplicate, timeless.corrupt) = (.zero, 0, 0, 0)
         }
         if timeless != options { applyInput(.setOptions(timeless), note) }
-        guard setup.pace == .auto else { return commands }
+        guard isTimed else { return commands }
         for node in nodes {
             if node.diskFaults.latency ?? .zero != .zero {
                 applyInput(.diskFaults(node.id, DiskFaults(latency: .zero)), note)
@@ -184,7 +184,7 @@ extension Command {
             self.init(input)
             return
         }
-        let rows = OptionRow.table.filter { $0.read(old) != $0.read(new) }
+        let rows = OptionRow.tableWithPace.filter { $0.read(old) != $0.read(new) }
         self = .set(rows.map { OptionSetting(named: $0.name, $0.read(new)) })
     }
 }

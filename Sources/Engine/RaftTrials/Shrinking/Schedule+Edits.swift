@@ -85,7 +85,8 @@ extension Schedule {
         case 3: setup.seed = random.next() % 100
         case 4: setup.options.gcLimit = 2
         case 5:
-            for case .set(let option, let value) in actions {
+            // The pace of the `cluster` line is not the one that `set` chooses.
+            for case .set(let option, let value) in actions where option < OptionRow.table.count {
                 let setting = OptionSetting(named: OptionRow.table[option].name, value)
                 setup.options = (try? setup.options.applying([setting])) ?? setup.options
             }

@@ -9,7 +9,7 @@ package struct Schedule: Sendable {
         case input(Input)
         case run(Duration)
         case step(Int)
-        /// Sets an option, identified by its index in `OptionRow.table`.
+        /// Sets an option, identified by its index in `OptionRow.tableWithPace`.
         case set(option: Int, OptionValue)
         /// Acts on a message, identified by its position on its link, since edits change its
         /// number.
@@ -95,7 +95,7 @@ extension Schedule.Action {
     static func actions(for input: Input, in world: Simulation) -> [Schedule.Action] {
         switch input {
         case .setOptions(let new):
-            return OptionRow.table.enumerated().compactMap { index, row in
+            return OptionRow.tableWithPace.enumerated().compactMap { index, row in
                 row.read(new) == row.read(world.options) ? nil : .set(option: index, row.read(new))
             }
         case .message(let number, let order):

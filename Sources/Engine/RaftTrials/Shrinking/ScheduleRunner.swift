@@ -51,7 +51,7 @@ struct ScheduleRunner {
             for _ in 0..<count where !step(by: .end) { break }
             if world.steps > before { note(.step(world.steps - before)) }
         case .set(let option, let value):
-            let setting = OptionSetting(named: OptionRow.table[option].name, value)
+            let setting = OptionSetting(named: OptionRow.tableWithPace[option].name, value)
             guard let new = try? world.options.applying([setting]), new != world.options else {
                 return
             }

@@ -86,14 +86,14 @@ extension Simulation {
         record(
             .clientSent(id, request: number, to: target, attempt: clients[clientIndex].attempts),
             at: .none, because: clients[clientIndex].attempts == 1 ? 0 : nil, into: &trace)
-        if setup.pace == .manual { return landRequest(number, into: &trace) }
+        if !isTimed { return landRequest(number, into: &trace) }
         schedule(.request(number: number), at: now + draw(options.latency))
         scheduleClient(clientIndex, at: now + Client.attemptTimeout)
     }
 
     mutating func scheduleClient(_ clientIndex: Int, at time: VirtualTime) {
         clients[clientIndex].timerGeneration += 1
-        guard setup.pace == .auto else { return }
+        guard isTimed else { return }
         schedule(
             .client(index: clientIndex, number: clients[clientIndex].timerGeneration), at: time)
     }
@@ -181,7 +181,7 @@ extension Simulation {
             stop(found, into: &trace)
         }
         guard request.client != nil else { return }
-        guard setup.pace == .auto else { return landAnswer(to: answer.request, into: &trace) }
+        guard isTimed else { return landAnswer(to: answer.request, into: &trace) }
         schedule(.answer(request: answer.request), at: now + draw(options.latency), because: event)
     }
 
@@ -249,7 +249,7 @@ extension Simulation {
         clients[clientIndex].retriedCount += 1
         let until = now + clients[clientIndex].backoff
         clients[clientIndex].state = .backingOff(until: until)
-        guard setup.pace == .auto else {
+        guard isTimed else {
             // Without a clock, a client retries at most as many times as there are nodes.
             guard clients[clientIndex].attempts <= nodes.count else {
                 return giveUp(clientIndex, into: &trace)

@@ -131,6 +131,18 @@ public enum InputRefusal: UInt8, Error, Hashable, Sendable, CaseIterable {
     /// A membership change names the same node twice.
     case nodeTwice
 
+    /// Whether the world is as it was, so that the input is not recorded.
+    var changesNothing: Bool {
+        switch self {
+        case .noSuchMessage, .noSuchNode, .noLeader, .nodeTwice, .wrongState, .clientBusy,
+            .invariantBroken, .nothingBroken, .onlyWatched:
+            true
+        case .dropped, .unknownPeer, .receiverIsDown, .notLeader, .staleCommand, .epochNotMatch,
+            .regionNotFound, .cannotStart, .handingOver:
+            false
+        }
+    }
+
     /// The value of `error` in machine-readable output; it is never translated.
     public var code: String {
         switch self {

@@ -126,15 +126,7 @@ public struct History: Sendable {
         let here = (moves: moves, step: world.steps)
         let time = world.now
         let refusal = change { $0.apply(input, into: &$1) }
-        switch refusal {
-        case .noSuchMessage, .noSuchNode, .noLeader, .nodeTwice, .wrongState, .clientBusy,
-            .invariantBroken,
-            .nothingBroken, .onlyWatched:
-            return refusal
-        case .dropped, .unknownPeer, .receiverIsDown, .notLeader, .staleCommand, .epochNotMatch,
-            .regionNotFound, .cannotStart, .handingOver, nil:
-            break
-        }
+        if refusal?.changesNothing == true { return refusal }
         if isInThePast {
             fork(named: freeName(), from: branch, moves: here.moves, step: here.step, time: time)
         }

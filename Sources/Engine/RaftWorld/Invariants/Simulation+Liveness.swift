@@ -29,7 +29,7 @@ extension Simulation {
         {
             return .readyLoop
         }
-        if setup.pace == .auto, !nodes[server].peer.writes.isEmpty, nodes[server].write.end < now {
+        if isTimed, !nodes[server].peer.writes.isEmpty, nodes[server].write.end < now {
             return .readyLoop
         }
         if nodes[server].peer.regionWorker.current != nil, nodes[server].regionTask.end < now {
@@ -44,7 +44,7 @@ extension Simulation {
     /// The work that a node with an idle ready loop should have started.
     @inline(__always)
     private mutating func idleWork(at server: Int) -> StandingWork? {
-        guard engine.checksLiveness, setup.pace == .auto, nodes[server].peer.phase == .idle,
+        guard engine.checksLiveness, isTimed, nodes[server].peer.phase == .idle,
             !nodes[server].isDiskFull, !nodes[server].peer.isRemoved,
             nodes[server].peer.raft.failure == nil
         else { return nil }

@@ -139,7 +139,7 @@ extension Simulation {
             stamp: flight.stamp, event: eventCount, sentAt: flight.sentAt,
             arrivesAt: flight.arrivesAt, copyOf: flight.number)
         let slot = network.insert(copy)
-        if setup.pace == .auto {
+        if isTimed {
             let time = max(now, flight.sentAt + draw(options.latency))
             reschedule(slot: slot, copy, at: inOrder(time, copy.message))
         }
@@ -153,7 +153,7 @@ extension Simulation {
             $0.isWaiting = false
             $0.isBehind = false
         }
-        guard setup.pace == .auto else { return }
+        guard isTimed else { return }
         schedule(.flight(slot: slot, message: flight.number, number: number), at: time)
     }
 }

@@ -3,8 +3,14 @@ import RaftCore
 /// Links that keep their messages in order, like a TCP connection: a message never overtakes an
 /// earlier one on the same link. A lost message does not hold up the others.
 extension Simulation {
+    /// While the clock is stopped, the user chooses the order.
     @inline(__always)
     package func keepsOrder(from: NodeID, to: NodeID) -> Bool {
+        isOrdered(from: from, to: to) && !isClockStopped
+    }
+
+    @inline(__always)
+    private func isOrdered(from: NodeID, to: NodeID) -> Bool {
         network[from, to].faults.ordered ?? options.ordered
     }
 
@@ -12,7 +18,7 @@ extension Simulation {
     @inline(__always)
     func inOrder(_ time: VirtualTime, _ message: borrowing Message) -> VirtualTime {
         let (from, to) = (message.from, message.to)
-        guard keepsOrder(from: from, to: to) else { return time }
+        guard isOrdered(from: from, to: to) else { return time }
         return max(time, network.lastArrival(from: from, to: to) ?? time)
     }
 

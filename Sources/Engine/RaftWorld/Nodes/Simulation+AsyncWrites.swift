@@ -7,7 +7,7 @@ extension Simulation {
     /// Starts the oldest write, unless one is running. At the manual pace the user ends writes.
     /// - Returns: whether it ended at once.
     mutating func startWrite(of server: Int, into trace: inout [Event]) -> Bool {
-        guard !nodes[server].peer.writes.isEmpty, setup.pace == .auto,
+        guard !nodes[server].peer.writes.isEmpty, isTimed,
             !nodes[server].workerEvents.isWriteScheduled
         else { return false }
         guard !isDiskInstant(of: server) else {

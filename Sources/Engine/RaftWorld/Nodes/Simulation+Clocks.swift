@@ -7,7 +7,7 @@ extension Simulation {
     /// - Parameter rate: in parts per million.
     mutating func setClock(of id: NodeID, rate: Int, into trace: inout [Event]) -> InputRefusal? {
         guard node(id) != nil else { return .noSuchNode }
-        guard setup.pace == .auto else { return .wrongState }
+        guard isTimed else { return .wrongState }
         let server = id.arrayIndex
         catchUp(server)
         nodes[server].clockRate = rate
@@ -53,7 +53,7 @@ extension Simulation {
     /// This includes the ticks that have passed since the node was last updated.
     public func ticksCounted(by node: Node) -> Int {
         let counted = node.peer.raft.electionElapsed
-        guard setup.pace == .auto, node.isRunning, !node.peer.holdsTicks else { return counted }
+        guard isTimed, node.isRunning, !node.peer.holdsTicks else { return counted }
         let since = max(0, now.microseconds - node.tickAnchor.microseconds)
         return counted + Int(since / tickLength(of: node.id.arrayIndex))
     }
@@ -61,7 +61,7 @@ extension Simulation {
     /// A running node's election timer or, on a leader, its heartbeat timer. It is nil if the node
     /// is down, frozen or not a voter, and at the manual pace.
     public func timer(of id: NodeID) -> TimerReading? {
-        guard setup.pace == .auto, (1...nodes.count).contains(Int(id.rawValue)) else { return nil }
+        guard pace == .auto, (1...nodes.count).contains(Int(id.rawValue)) else { return nil }
         return timer(of: nodes[id.arrayIndex])
     }
 

@@ -10,12 +10,12 @@ extension Simulation {
     mutating func startWorkers(of server: Int, into trace: inout [Event]) -> Bool {
         guard nodes[server].isRunning else { return false }
         var hasEnded = false
-        if nodes[server].peer.beginRegionTask(mayGenerate: setup.pace == .auto) {
+        if nodes[server].peer.beginRegionTask(mayGenerate: isTimed) {
             recordRegionTask(of: server, into: &trace)
             hasEnded = scheduleRegionTask(of: server, into: &trace)
         }
         // The manual pace has no timed retries, so a deletion waits until the disk has room.
-        let mayDelete = setup.pace == .auto || !nodes[server].isDiskFull
+        let mayDelete = isTimed || !nodes[server].isDiskFull
         if mayDelete, nodes[server].peer.beginDeletion() {
             hasEnded = scheduleDeletion(of: server, into: &trace) || hasEnded
         }
@@ -149,7 +149,7 @@ extension Simulation {
     mutating func scheduleGCTick(of server: Int) {
         let span = options.gcTick.microseconds
         // Cheap checks first, field by field: calling a method on the peer copies it.
-        guard setup.pace == .auto, span > 0,
+        guard isTimed, span > 0,
             nodes[server].peer.raft.role == .leader || follows(.localCompaction),
             nodes[server].peer.raft.log.applied - nodes[server].peer.raft.log.entries.base.index
                 > options.gcLimit,
@@ -221,7 +221,7 @@ extension Simulation {
     /// Schedules the next cleanup of snapshot files, on a full minute, if a file can be deleted. A
     /// file may become unneeded long before the cleanup that was scheduled for its age.
     mutating func scheduleFileCollection(of server: Int) {
-        guard setup.pace == .auto, !nodes[server].peer.disk.files.isEmpty else { return }
+        guard isTimed, !nodes[server].peer.disk.files.isEmpty else { return }
         let minute = Simulation.fileCollectionInterval
         let scheduled = nodes[server].workerEvents.filesAt
         if let scheduled, scheduled <= nextMultiple(of: minute) { return }
@@ -264,7 +264,7 @@ extension Simulation {
 
     @inline(__always)
     func isDiskInstant(of server: Int) -> Bool {
-        setup.pace == .manual || diskLatency(of: server).high.microseconds == 0
+        !isTimed || diskLatency(of: server).high.microseconds == 0
     }
 
     mutating func set(
@@ -278,7 +278,7 @@ extension Simulation {
         record(.diskFaultsChanged, at: id, into: &trace)
         let holdsReady = nodes[server].holdsReady
         resumeStalledWrite(server)
-        if setup.pace == .manual { startWorkers(of: server, into: &trace) }
+        if !isTimed { startWorkers(of: server, into: &trace) }
         if holdsReady, !nodes[server].holdsReady { settle(server, into: &trace) }
         return nil
     }

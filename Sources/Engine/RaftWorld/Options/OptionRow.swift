@@ -43,6 +43,15 @@ public struct OptionRow: Sendable {
 
     public static func named(_ name: String) -> OptionRow? { table.first { $0.name == name } }
 
+    /// The pace of a running cluster. It is not in `table`, because the `cluster` line has a
+    /// setting of its own with that name.
+    package static let pace = OptionRow(
+        "pace", { $1(&$0.pace) }, .pace, wrap: { .pace($0) },
+        unwrap: { if case .pace(let value) = $0 { .some(value) } else { nil } })
+
+    /// Every row in which the options of one run can differ.
+    package static let tableWithPace: [OptionRow] = table + [pace]
+
     private init<Value>(
         _ name: String, _ field: @escaping FieldAccessor<Options, Value>, _ kind: OptionKind,
         mayChange: Bool = true, wrap: @escaping @Sendable (Value) -> OptionValue,

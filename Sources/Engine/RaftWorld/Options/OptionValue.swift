@@ -21,6 +21,8 @@ public enum OptionValue: Hashable, Sendable {
     case detail(Detail)
     case words(Wording)
     case timeouts(TimeoutMode)
+    /// nil keeps the pace of the `cluster` line.
+    case pace(Pace?)
 }
 
 extension OptionValue: CustomStringConvertible {
@@ -43,6 +45,7 @@ extension OptionValue: CustomStringConvertible {
         case .detail(let detail): detail.rawValue
         case .words(let words): words.rawValue
         case .timeouts(let mode): mode.rawValue
+        case .pace(let pace): (pace ?? .auto).rawValue
         }
     }
 }
@@ -64,6 +67,7 @@ package enum OptionKind: Sendable {
     case detail
     case words
     case timeouts
+    case pace
 
     /// The values that are words.
     package var words: [String] {
@@ -74,6 +78,7 @@ package enum OptionKind: Sendable {
         case .detail: Detail.allCases.map { $0.rawValue }
         case .words: Wording.allCases.map { $0.rawValue }
         case .timeouts: TimeoutMode.allCases.map { $0.rawValue }
+        case .pace: [Pace.auto.rawValue, Pace.manual.rawValue]
         case .machine: Machine.allCases.map { $0.rawValue }
         case .engine: ["auto"] + Engine.allCases.map { "\($0.rawValue)" }
         case .duration, .range, .number, .size, .share, .start, .keys: []
@@ -90,7 +95,7 @@ package enum OptionKind: Sendable {
         case .share: "SHARE"
         case .keys: "KEYS"
         case .start: "INDEX/TERM"
-        case .flag, .reads, .machine, .engine, .speed, .detail, .words, .timeouts:
+        case .flag, .reads, .machine, .engine, .speed, .detail, .words, .timeouts, .pace:
             words.joined(separator: "|")
         }
     }

@@ -5,7 +5,7 @@ import RaftStore
 public struct Options: Hashable, Sendable {
     /// How long one tick of a node's logical clock takes.
     public var tick = Duration.milliseconds(10)
-    /// The options for every node; `raft(in:)` adds those that depend on the engine and pace.
+    /// The options for every node; `raft(isTimed:)` adds those that depend on the engine and pace.
     package var raft = RaftOptions()
     /// How long a message takes, drawn at random for each message.
     public var latency = DurationRange(low: .milliseconds(2), high: .milliseconds(8))
@@ -51,6 +51,8 @@ public struct Options: Hashable, Sendable {
     public var speed = Speed.auto
     public var detail = Detail.story
     public var words = Wording.paper
+    /// The pace that `set` has chosen, auto or manual; nil keeps that of the `cluster` line.
+    package var pace: Pace?
     /// The rule set, which also provides the defaults of the other options.
     package private(set) var rules = RuleSet.default
 
@@ -190,10 +192,10 @@ public enum Wording: String, Hashable, Sendable, CaseIterable {
 
 extension Options {
     /// The options that each Raft module in this cluster gets.
-    func raft(in pace: Pace) -> RaftOptions {
+    func raft(isTimed: Bool) -> RaftOptions {
         var result = raft
         result.mistakes = actualEngine.mistakes
-        result.makesSnapshots = pace == .auto
+        result.makesSnapshots = isTimed
         return result
     }
 

@@ -18,7 +18,7 @@ extension Simulation {
 
     /// Whether any election timer would run out by `time` if it had drawn the shortest timeout.
     package func mayTimeOut(by time: VirtualTime) -> Bool {
-        guard setup.pace == .auto, options.timeouts == .auto else { return false }
+        guard pace == .auto, options.timeouts == .auto else { return false }
         for server in nodes.indices where nodes[server].isRunning {
             let passed = (time - nodes[server].tickAnchor).microseconds / tickLength(of: server)
             if nodes[server].peer.raft.electionElapsed + Int(passed) >= options.raft.electionTicks,

@@ -85,6 +85,15 @@ struct EventQueue: Sendable {
         return first
     }
 
+    /// Removes the earliest event that meets a condition.
+    /// - Complexity: O(*n* log *n*).
+    mutating func removeFirst(where isWanted: (ScheduledEvent) -> Bool) -> ScheduledEvent? {
+        guard let found = heap.filter(isWanted).min() else { return nil }
+        // A sorted array is a heap.
+        heap = heap.filter { $0 != found }.sorted()
+        return found
+    }
+
     /// Sifts an event up from the free slot until its parent is earlier.
     @inline(__always)
     private static func siftUp(

@@ -93,6 +93,7 @@ extension Input {
     /// Whether the input changes only display options.
     func isDisplayOnly(with options: Options) -> Bool {
         guard case .setOptions(let new) = self else { return false }
+        guard new.pace == options.pace else { return false }
         return OptionRow.table.allSatisfy {
             OptionRow.displayOptionNames.contains($0.name)
                 || $0.text(in: new) == $0.text(in: options)

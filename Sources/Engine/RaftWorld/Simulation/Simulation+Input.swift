@@ -14,8 +14,9 @@ extension Simulation {
         if !network.droppedAtCut.isEmpty { network.droppedAtCut = [] }
         let refusal = execute(input, into: &trace)
         if keepsRecords { reviewRepair() }
-        if setup.pace == .manual { numberOutbox(into: &trace) }
+        if !isTimed { numberOutbox(into: &trace) }
         settleReports(into: &trace)
+        if isClockStopped, refusal?.changesNothing != true { finishLocalWork(into: &trace) }
         if !openElections.isEmpty { reportSplitVotes(into: &trace) }
         discardObsoleteEvents()
         return refusal
@@ -29,6 +30,7 @@ extension Simulation {
         overruled.append(broken)
         checker.overruled.append(broken.invariant)
         record(.wentOn(broken.invariant), at: .none, into: &trace)
+        if isClockStopped { finishLocalWork(into: &trace) }
         return nil
     }
 
@@ -334,7 +336,7 @@ extension Simulation {
 
     /// The peer is borrowed: a copy that is still alive when the peer changes forces a full copy.
     func compactionLimit(of peer: borrowing Peer) -> LogIndex {
-        let isBounded = setup.pace == .manual || !peer.isDurable
+        let isBounded = !isTimed || !peer.isDurable
         return isBounded
             ? peer.disk.snapshot?.position.index ?? 0 : peer.machine.position.index - 1
     }
@@ -362,14 +364,20 @@ extension Simulation {
         if new.destroy, !options.destroy { peerNumbers = PeerNumbers(configuration) }
         options = new
         record(.optionsChanged, at: .none, into: &trace)
+        let beginsTiming: Bool = !isTimed && new.pace != nil
+        if beginsTiming { beginTiming(into: &trace) }
         for server in nodes.indices {
-            nodes[server].peer.change(options: new.raft(in: setup.pace))
+            nodes[server].peer.change(options: new.raft(isTimed: isTimed))
             nodes[server].peer.stepsWhileBusy = new.stepsWhileBusy
             nodes[server].peer.endsWithMembership = destroysPeers
             scheduleTimer(of: server)
         }
         checker.optionsChanged(in: nodes)
         releaseUnblocked()
+        for server in nodes.indices where beginsTiming && nodes[server].isRunning {
+            attend(server)
+            settle(server, into: &trace)
+        }
         return nil
     }
 }

@@ -208,7 +208,7 @@ extension Simulation {
                 epoch: local.region.epoch.conf, sender: local.peer, receiver: stamp.sender,
                 tellsRemoval: true),
             event: event, sentAt: now, arrivesAt: now)
-        if setup.pace == .manual {
+        if !isTimed {
             _ = network.insert(flight)
         } else {
             launch(flight, into: &trace)

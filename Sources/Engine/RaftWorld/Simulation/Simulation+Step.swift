@@ -5,7 +5,7 @@ extension Simulation {
     /// When the next step is due; nil if nothing will happen by itself.
     public mutating func nextStepTime() -> VirtualTime? {
         if isObserved { return nextObservation }
-        return violation == nil && hasNext() ? queue.first?.time : nil
+        return violation == nil && !isClockStopped && hasNext() ? queue.first?.time : nil
     }
 
     /// Takes one step: handles the earliest scheduled event.
@@ -14,12 +14,21 @@ extension Simulation {
     @discardableResult
     public mutating func step(into trace: inout [Event]) -> Bool {
         if isObserved { return observe(into: &trace) }
-        guard violation == nil, hasNext(), let next = queue.removeFirst() else { return false }
+        guard violation == nil, !isClockStopped else { return false }
+        guard hasNext(), let next = queue.removeFirst() else { return false }
         isNextKnown = false
         if !network.droppedAtCut.isEmpty { network.droppedAtCut = [] }
         now = max(now, next.time)
         lastStepAt = now
         steps += 1
+        handle(next, into: &trace)
+        if !openElections.isEmpty { reportSplitVotes(into: &trace) }
+        discardObsoleteEvents()
+        return true
+    }
+
+    @inline(__always)
+    mutating func handle(_ next: ScheduledEvent, into trace: inout [Event]) {
         cause = next.cause
         switch next.kind {
         case .timer(let server, _): fireTimer(of: server, into: &trace)
@@ -43,9 +52,6 @@ extension Simulation {
         case .client(let clientIndex, _): fireClientTimer(clientIndex, into: &trace)
         }
         settleReports(into: &trace)
-        if !openElections.isEmpty { reportSplitVotes(into: &trace) }
-        discardObsoleteEvents()
-        return true
     }
 
     /// Advances the clock to `time`, taking all steps that are due by then.
@@ -60,7 +66,7 @@ extension Simulation {
 
     /// Moves the clock toward `time` without taking a step, stopping at the next step that is due.
     mutating func moveClock(to time: VirtualTime) {
-        guard time > now else { return }
+        guard time > now, !isClockStopped else { return }
         if let due = nextStepTime(), due < time { now = max(now, due) } else { now = time }
     }
 
@@ -81,7 +87,7 @@ extension Simulation {
         _ = hasNext()
     }
 
-    private mutating func isValid(_ event: ScheduledEvent) -> Bool {
+    mutating func isValid(_ event: ScheduledEvent) -> Bool {
         switch event.kind {
         case .timer(let server, let number):
             guard nodes[server].timerGeneration == number else { return false }
@@ -125,7 +131,7 @@ extension Simulation {
     /// When the node's next timer fires.
     @inline(__always)
     private func timerDue(of server: Int) -> VirtualTime? {
-        guard setup.pace == .auto, nodes[server].isRunning, !nodes[server].peer.holdsTicks else {
+        guard isTimed, nodes[server].isRunning, !nodes[server].peer.holdsTicks else {
             return nil
         }
         let ticks = nodes[server].peer.raft.ticksUntilAction
@@ -145,7 +151,7 @@ extension Simulation {
     /// Gives a node the ticks that have passed since it was last updated. The tick that fires a
     /// timer is left out: it has its own scheduled event.
     mutating func catchUp(_ server: Int) {
-        guard setup.pace == .auto, nodes[server].isRunning else { return }
+        guard isTimed, nodes[server].isRunning else { return }
         let passed = now.microseconds - nodes[server].tickAnchor.microseconds
         let tick = tickLength(of: server)
         guard passed >= tick else { return }
@@ -357,7 +363,7 @@ extension Simulation {
             record(.advanced, at: id, because: cause, into: &trace)
         }
         drainFacts(of: server, into: &trace)
-        if setup.pace == .auto { sendOutbox(into: &trace) }
+        if isTimed { sendOutbox(into: &trace) }
         if options.destroy { settleMembership(of: server, into: &trace) }
     }
 

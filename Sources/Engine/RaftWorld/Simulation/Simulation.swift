@@ -29,6 +29,7 @@ public struct ClusterSetup: Hashable, Sendable {
         self.pace = pace
         self.options = options
         self.options.engine = options.actualEngine
+        self.options.pace = nil
     }
 
     public var engine: Engine { options.actualEngine }
@@ -77,6 +78,8 @@ public struct Simulation: Sendable {
     /// The setup's engine, cached because every step needs it.
     let engine: Engine
     public internal(set) var options: Options
+    /// Whether messages, writes and timers are scheduled; see `Simulation+Pace.swift`.
+    package internal(set) var isTimed: Bool
     /// The virtual time of the last step, or later if the clock was advanced since.
     public internal(set) var now = VirtualTime.start
     /// When the last step happened.
@@ -152,6 +155,7 @@ public struct Simulation: Sendable {
         engine = setup.engine
         (self.recordsEvents, keepsRecords) = (recordsEvents, recordsEvents)
         options = setup.options
+        isTimed = setup.pace == .auto
         peerNumbers = PeerNumbers(setup.configuration)
         network = Network(nodeCount: setup.nodeCount)
         random = Random(seed: setup.seed)
@@ -193,7 +197,7 @@ public struct Simulation: Sendable {
         _ id: NodeID, disk: Disk, bugs: BugSet, event: Int
     ) throws(OpenError) -> Peer {
         var peer = try Peer(
-            id: id, disk: disk, options: options.raft(in: setup.pace),
+            id: id, disk: disk, options: options.raft(isTimed: isTimed),
             isDurable: setup.options.machine == .durable, founders: setup.founders,
             bugs: bugs, recordsFacts: keepsRecords, seed: random.next(), event: event)
         peer.stepsWhileBusy = options.stepsWhileBusy

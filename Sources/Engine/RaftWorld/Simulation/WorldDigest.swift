@@ -32,6 +32,7 @@ extension Simulation {
             if OptionRow.newerOptionNames.contains(row.name), text == row.defaultText { continue }
             digest.add(Array(text.utf8))
         }
+        if let pace = options.pace { digest.add(Array(pace.rawValue.utf8)) }
         if options.rules != .default { digest.add(Array(options.rules.rawValue.utf8)) }
         digest.add(requests.count)
         digest.add(requests.openCount)

@@ -70,6 +70,8 @@ package enum HeadlineClaim: Sendable {
     case leaderless
     /// There is no leader, and no election starts until the user says so.
     case manualTimeouts
+    /// There is no leader, and the timers stand still.
+    case manualPace
 
     /// When a campaign has started. A pre-candidate that starts again asks about the same term.
     package enum Start: Sendable { case now, again, earlier }
@@ -332,7 +334,7 @@ package enum HeadlineClaim: Sendable {
         return .leader(
             leader.id, FollowerLag(behind: leader.id, in: world),
             reachesAll: reachesAll && leader.configuration.electors.count > 1
-                && !world.missesHeartbeats(leader.id))
+                && !world.missesHeartbeats(leader.id) && world.pace == .auto)
     }
 
     /// - Returns: nil unless a leader is deposed, or has members in a later term.
@@ -352,6 +354,7 @@ package enum HeadlineClaim: Sendable {
     static func withoutLeader(in world: Simulation) -> Self {
         if let claim = election(in: world, hasJustStarted: false) { return claim }
         if world.hasRunningMajority, world.isNobodyElectable { return .nobodyElectable }
+        if world.pace == .manual { return .manualPace }
         if world.awaitsManualTimeout { return .manualTimeouts }
         if world.isNextTimeoutUncertain { return .leaderless }
         return .nextTimeout(world.nextTimeout?.nodes ?? [])

@@ -218,14 +218,15 @@ package struct HeadlineFormatter: Localizing {
                 more: say("headline.nobodyLeadsTieMore"))
         case .leaderless:
             return Headline(text: say("live.nobodyLeads"), more: say("headline.nobodyLeadsMore"))
-        case .manualTimeouts: return manualTimeouts
+        case .manualTimeouts: return askingForElection(say("manual.headline"))
+        case .manualPace: return askingForElection(say("pace.headline"))
         case .nextTimeout: return Headline(text: say("why.nobodyLeadsAndNo"))
         case .nobodyElectable: return Headline(text: say("why.nobodyCanEverWin"))
         }
     }
 
-    private var manualTimeouts: Headline {
-        var headline = Headline(text: say("manual.headline"))
+    private func askingForElection(_ text: String) -> Headline {
+        var headline = Headline(text: text)
         #if !hasFeature(Embedded)
             headline.more = say("manual.headlineMore", ["key": l10n.key(.campaign)])
         #endif

@@ -85,7 +85,7 @@ extension HeadlineClaim {
         case .leader(let leader, _, _): [leader]
         case .crash(_, let loss): loss.count == 0 ? [] : nil
         case .event(let news): [.restarted, .frozen, .termLost].contains(news.topic) ? [] : nil
-        case .nextTimeout, .leaderless, .manualTimeouts: []
+        case .nextTimeout, .leaderless, .manualTimeouts, .manualPace: []
         default: nil
         }
     }

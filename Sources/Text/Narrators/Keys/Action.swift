@@ -9,7 +9,7 @@ package enum Action: String, Hashable, Sendable, CaseIterable {
     case nextPane, previousPane, nextView, previousView, zoom, up, down, left, right, pageUp,
         pageDown
     case propose, proposeTen, fault, undo, campaign, freeze, thaw, isolate, partition, healAll
-    case transfer, members, addNode
+    case transfer, members, addNode, beat
     case alignTimers, spreadTimers, duplicate, deliver, inspect, inspectMessage
     case tickBack, previousMark, nextMark, setMark, goToMark, visitedBack, visitedForward, reveal
     case branchTree, nameBranch, present, nextStop, previousStop, resetScene
@@ -123,6 +123,7 @@ extension Action {
         row(.duplicate, [.character("+")], .cluster),
         row(.menu, [.character("a")], .cluster),
         row(.campaign, [.character("e")], .cluster),
+        row(.beat, [.character("^")], .cluster),
         row(.freeze, [.character("f")], .cluster),
         row(.thaw, [.character("F")], .cluster),
         row(.isolate, [.character("i")], .cluster),

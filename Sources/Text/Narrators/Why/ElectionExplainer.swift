@@ -105,11 +105,13 @@ package struct ElectionExplainer: Localizing {
         in world: Simulation
     ) -> TextPage {
         var explainer = self
-        explainer.hasManualTimeouts = world.options.timeouts == .manual
+        explainer.hasManualTimeouts = world.electsOnlyByHand
         var page = explainer.page(title, of: claims ?? [], in: world)
         for line in lines(about: chances) { page.add(line, under: say("chance.heading")) }
         if explainer.hasManualTimeouts {
-            page.lines += ["", say("manual.why", ["key": l10n.key(.campaign)])]
+            let advice: String = say(
+                world.pace == .manual ? "pace.why" : "manual.why", ["key": l10n.key(.campaign)])
+            page.lines += ["", advice]
         }
         return page
     }

@@ -14,7 +14,7 @@ package struct PartialCompaction {
             let found = world.resolve(reference).flatMap(world.node), found.isRunning
         else { return nil }
         (node, requested) = (found.status(access), index)
-        needsSnapshot = world.setup.pace == .manual || !found.peer(access).isDurable
+        needsSnapshot = !world.isTimed || !found.peer(access).isDurable
         let limit = needsSnapshot ? node.snapshot.index : node.applied - 1
         guard (limit..<max(limit, requested)).contains(node.log.base.index) else { return nil }
     }

@@ -211,7 +211,7 @@ package struct Player: Sendable {
         playback.isPlaying = false
         let limit = world.now + Command.patience
         var watch = ConditionWatch(condition, in: world)
-        while let due = runner.history?.nextStepTime(), due <= limit || !history.isAtTip {
+        while let due = runner.history?.nextMoveTime(), due <= limit || !history.isAtTip {
             guard runner.history?.stepForward() == true else { break }
             if watch.fires(in: world) {
                 findChanges(l10n)
@@ -221,6 +221,7 @@ package struct Player: Sendable {
             if world.verdict.isStopped { break }
         }
         findChanges(l10n)
+        if world.pace == .manual { return Notice(world.adviceAtManualPace(l10n)[0]) }
         let missed = l10n.say(
             "notice.notWithin", ["condition": condition, "span": Command.patience])
         guard world.awaitsManualTimeout else { return .error(missed) }

@@ -17,7 +17,7 @@ package enum SearchLimitation: String, CaseIterable, Sendable {
     private func matters(in world: Simulation, _ conditions: [Condition], _ bounds: SearchBounds)
         -> Bool
     {
-        let (options, isTimed) = (world.options, world.setup.pace == .auto)
+        let (options, isTimed) = (world.options, world.isTimed)
         guard let nodes = world.statuses(knowing: [.log, .commit]) else { return false }
         let links = nodes.flatMap { from in nodes.map { world.network[from.id, $0.id].faults } }
         switch self {

@@ -256,7 +256,7 @@ extension History {
 extension Simulation {
     /// Whether a trial's `shift` has an effect.
     package var canShiftRandomNumbers: Bool {
-        source.isAttached || setup.pace == .auto && options.corrupt == 0
+        source.isAttached || pace == .auto && options.corrupt == 0
     }
 
     /// Whether a simulation has taken every step of an instant, as it has after `run`.

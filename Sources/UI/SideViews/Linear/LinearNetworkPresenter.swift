@@ -51,7 +51,7 @@ package struct LinearNetworkPresenter: Localizing {
         if flight.isWaiting { return say("linear.waitsAtTheFrozen") }
         if flight.isBehind { return say("linear.waitsForEarlier") }
         if flight.fields != nil { return "" }
-        if world.setup.pace == .manual { return say("linear.arrivesWhenItIs") }
+        if world.pace == .manual { return say("linear.arrivesWhenItIs") }
         let left = flight.arrivesAt.elapsed(since: world.now)
         return say(
             flight.isDamaged ? "linear.arrivesDamagedIn" : "linear.arrivesIn",

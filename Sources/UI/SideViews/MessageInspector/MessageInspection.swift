@@ -186,7 +186,7 @@ private struct InspectionBuilder: Localizing {
                 say("inspect.sent"), l10n.time(history.sentAt),
                 say("inspect.atStep", ["number": history.sentStep])),
         ]
-        if history.end == nil, history.world.setup.pace == .auto {
+        if history.end == nil, history.world.pace == .auto {
             let progress = FlightProgress(flight, at: history.world.now)
             let due = flight.sentAt + Duration(microseconds: progress.total)
             rows.append(.field(say("inspect.due"), l10n.time(due), timeLeft(progress, of: flight)))

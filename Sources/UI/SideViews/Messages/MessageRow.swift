@@ -70,7 +70,7 @@ struct MessageRow {
                 .held(progress)
             } else { .flying(progress) }
         path = MessagePath(course: course, style: style)
-        eta = Self.eta(flight, progress, fate: fate, hasTime: world.setup.pace == .auto, l10n)
+        eta = Self.eta(flight, progress, fate: fate, hasTime: world.pace == .auto, l10n)
         mark = flight.isDelayed ? "d" : flight.original != nil ? "c" : ""
         remark = Self.remark(flight, fate: fate, l10n)
     }

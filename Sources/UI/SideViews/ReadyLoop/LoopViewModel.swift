@@ -28,7 +28,7 @@ package struct LoopViewModel: Localizing {
         now = world.now
         unreadCount = node.isFrozen ? world.messageCount(waitingFor: node.id) : 0
         let latency = node.diskFaults.latency ?? world.options.disk
-        isInstant = world.setup.pace == .manual || latency.high == .zero
+        isInstant = world.pace == .manual || latency.high == .zero
     }
 
     package var peer: Peer { node.peer(access) }

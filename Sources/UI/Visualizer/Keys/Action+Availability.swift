@@ -63,6 +63,11 @@ private struct Availability: ModelLocalizing {
             return action == .transfer && model.selectedNode == leader
                 ? say("disabled.leadsAlready", ["node": leader]) : nil
         case .picture: return model.reasonAgainstRing
+        case .beat:
+            guard let command = action.command(in: model) else {
+                return say("disabled.nobodyLeads")
+            }
+            return command.disabledReason(in: world, l10n)
         case .healAll: return world.network.hasCutLink ? nil : say("disabled.noLinkIsCut")
         case .tour: return model.lessonState.offeredTour == nil ? say("tour.thereIsNoTour") : nil
         case .addNode: return world.nextNode == nil ? say("disabled.mostNodes") : nil

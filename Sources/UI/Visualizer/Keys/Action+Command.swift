@@ -23,6 +23,7 @@ extension Action {
         case .undo where model.isAmongMessages:
             return model.messageInFocus.map { .message($0, .deliver) }
         case .undo: return model.restartTarget.map { .restart(.node($0)) }
+        case .beat: return model.beatTarget.map { .beat(.node($0)) }
         case .transfer:
             guard let leader = model.world.leader, let next = model.selectedNode else {
                 return nil
@@ -57,7 +58,7 @@ extension Action {
     func lacksNode(in model: Model) -> Bool {
         if self == .transfer { return model.selectedNode == nil }
         // The leader can't campaign, and several cards may be asking for this key.
-        if self == .campaign, model.world.options.timeouts == .manual {
+        if self == .campaign, model.world.electsOnlyByHand {
             return model.selectedNode == nil
         }
         guard model.commandTarget == nil else { return false }

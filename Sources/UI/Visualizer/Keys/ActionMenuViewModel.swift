@@ -169,7 +169,7 @@ struct ActionMenuViewModel: ModelLocalizing {
         ]
         let groups: [[MenuItem]] = [
             first, [trafficItem], memberItems(node, noLeader), faults, lectureItems(node, down),
-            rest, demonstrations(at: node), whatIfs, [timeoutsItem],
+            rest, demonstrations(at: node), whatIfs, [timeoutsItem], paceItems,
         ]
         return Array(groups.joined())
     }
@@ -180,6 +180,17 @@ struct ActionMenuViewModel: ModelLocalizing {
         let setting = OptionSetting(named: "timeouts", .timeouts(isManual ? .auto : .manual))
         return item(
             "T", say(isManual ? "manual.menuOff" : "manual.menuOn"), .command(.set([setting])))
+    }
+
+    /// Switches the pace, and stands in for the leader's timer while that is still.
+    private var paceItems: [MenuItem] {
+        guard !world.isObserved else { return [] }
+        let isManual: Bool = world.pace == .manual
+        let setting = OptionSetting(named: OptionRow.pace.name, .pace(isManual ? .auto : .manual))
+        let switching: MenuItem = item(
+            "0", say(isManual ? "pace.menuOff" : "pace.menuOn"), .command(.set([setting])))
+        return isManual
+            ? [item("^", say("pace.menuBeat"), .action(.beat)), switching] : [switching]
     }
 
     /// One client, which pauses for long enough that each write ends before the next begins.

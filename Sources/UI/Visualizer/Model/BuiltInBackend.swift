@@ -24,7 +24,8 @@ struct BuiltInBackend: ClusterBackend {
     }
 
     func endOfForecast(in world: Simulation, _ l10n: Localizer) -> String? {
-        world.source.phrases.endOfRecord.map { l10n.say($0) }
+        if world.pace == .manual { return l10n.say("pace.next") }
+        return world.source.phrases.endOfRecord.map { l10n.say($0) }
     }
 
     var nodes: (any AttachedNodes)? { nil }

@@ -69,7 +69,7 @@ extension Model {
         case .alignTimers: alignTimers()
         case .addNode: addNode()
         case .fault, .undo, .deliver, .duplicate, .campaign, .freeze, .thaw, .isolate, .healAll,
-            .transfer, .spreadTimers, .overrule:
+            .transfer, .spreadTimers, .overrule, .beat:
             if let command = action.command(in: self) { performAimed(command) }
 
         case .select1, .select2, .select3, .select4, .select5, .select6, .select7, .select8,

@@ -145,6 +145,7 @@ extension Model {
             why.request = world.requests.count
         }
         applyOptions(changedFrom: options)
+        if isClockStoppedAtTip { pause() }
         // Naming the speed that is already set undoes the speed keys.
         if case .set(let settings) = line.script, settings.contains(where: { $0.name == "speed" }) {
             playback.speed = world.options.speed
@@ -250,6 +251,9 @@ extension Model {
         case (.narration(.look(let target)), _, _) where line?.moment == nil:
             look(at: target)
             showNotice(text)
+        case (.run, _, _) where isClockStoppedAtTip, (.step, _, _) where isClockStoppedAtTip,
+            (.timers, _, _) where isClockStoppedAtTip && parent == nil:
+            showNotice(NoStop.nothingLeft)
         case (.timers, _, _) where world.options.timeouts == .manual && parent == nil:
             showNotice(l10n.say("manual.notice", ["key": l10n.key(.campaign)]), of: text)
         case (.timers(.align), let leader?, _):

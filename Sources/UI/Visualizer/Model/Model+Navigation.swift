@@ -8,7 +8,10 @@ extension Model {
     // MARK: Playing
 
     mutating func playOrPause() {
-        guard playback.isPlaying else { return play() }
+        guard playback.isPlaying else {
+            play()
+            return haltAtManualPace()
+        }
         pause()
         player.halt(l10n)
     }
@@ -31,6 +34,7 @@ extension Model {
         playback.carryOver(budget)
         synchronize()
         if player.isFull { showNotice(player.stopFull(l10n)) }
+        haltAtManualPace()
         updateForecast()
     }
 

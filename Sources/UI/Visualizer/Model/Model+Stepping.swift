@@ -21,6 +21,7 @@ extension Model {
 
     mutating func tick(forward: Bool) {
         guard forward else { return step { $0.player.tickBack($0.l10n) } }
+        if isClockStoppedAtTip { return showNotice(NoStop.nothingLeft) }
         step { $0.perform(Command.step(count: 1, .tick)) }
         if !input.hasError, lessonState.shownTour == nil {
             showNotice(player.nextTimeoutNotice(l10n))
@@ -72,6 +73,7 @@ extension Model {
         let play = l10n.key(.playOrPause)
         let forms =
             switch reason {
+            case _ where world.pace == .manual: world.adviceAtManualPace(l10n)
             case _ where reason != .onlyDetails && world.awaitsManualTimeout:
                 l10n.forms("manual.notice", ["key": l10n.key(.campaign)])
             case .nothingLeft: l10n.forms("notice.nothingHappens")

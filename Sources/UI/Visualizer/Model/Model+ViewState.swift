@@ -84,6 +84,10 @@ extension Model {
     /// would be lost.
     var proposalTarget: NodeID? { input.chosenNode ?? world.leader ?? selectedNode }
 
+    /// The node that sends heartbeats: the selected one if it leads, even in an old term, or else
+    /// the newest leader.
+    var beatTarget: NodeID? { world.leaders.first { $0.id == selectedNode }?.id ?? world.leader }
+
     /// The node to restart: the selected one, or else the one that crashed last.
     var restartTarget: NodeID? { selectedNode ?? player.lastCrashedNode }
 

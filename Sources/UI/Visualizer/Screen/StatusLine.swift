@@ -172,7 +172,9 @@ struct StatusLine: ModelLocalizing {
     private var warnings: [Part] {
         let problem = model.recording.problem.map { _ in say("status.notRecorded") }
         var parts: [Part] = alarm(problem) + verdict
-        if model.world.options.timeouts == .manual {
+        if model.world.pace == .manual, model.focusedPage == nil {
+            parts.append(Part(forms: forms("pace.status"), style: .text, place: .warning))
+        } else if model.world.options.timeouts == .manual {
             parts.append(Part(forms: forms("manual.status"), style: .text, place: .warning))
         }
         if let condition = model.runner.stopCondition {

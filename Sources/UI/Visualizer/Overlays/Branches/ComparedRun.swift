@@ -22,7 +22,7 @@ package struct ComparedRun: Sendable {
     /// The latest story-level event between the fork and the cursor.
     var latest: History.FoundEvent? { summary.story.last { $0.moves <= history.moves } }
     /// Whether anything happens by itself after the tip.
-    var canGoOn: Bool { commands.canRun(in: end) && end.setup.pace != .manual }
+    var canGoOn: Bool { commands.canRun(in: end) && end.pace != .manual }
     var isSettled: Bool { end.verdict.isStopped || end.agreement != nil }
     /// Ten election timeouts.
     var patience: Duration { timeout * 10 }

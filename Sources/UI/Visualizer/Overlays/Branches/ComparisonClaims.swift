@@ -103,14 +103,17 @@ struct ComparisonClaims: Sendable {
 
     /// Replays both runs with shifted random numbers, to see which differences need the edit.
     mutating func checkChance(_ runs: [ComparedRun]) {
-        guard !aspects.isEmpty, runs[0].end.setup.pace != .manual else { return }
+        guard !aspects.isEmpty, runs[0].end.pace != .manual else { return }
         let fork = runs[0].summary.fork
         let limit = Self.moveLimit / min(10, runs[0].commands.stepCost)
         let moves = runs[0].history.tipMoves + runs[1].history.tipMoves - 2 * fork
         let start = runs[0].history.world(at: Place(branch: runs[0].history.current, moves: fork))
         guard moves <= limit, start?.canShiftRandomNumbers == true,
             runs.allSatisfy({ $0.canGoOn && $0.end.canShiftRandomNumbers })
-        else { return chance = nil }
+        else {
+            chance = nil
+            return
+        }
         var (lefts, rights) = ([one], [other])
         for shift in 1...Self.shifts where chance != aspects {
             if let run = runs[0].shifted(by: shift) { lefts.append(Outcome(run)) }

@@ -33,7 +33,9 @@ package struct OutcomeFormatter: Localizing {
         let open = sides.runs.filter { !$0.isSettled }
         let names = l10n.series(open.map(\.name))
         var lines: [String] = []
-        if !open.isEmpty, open.allSatisfy(\.end.awaitsManualTimeout) {
+        if !open.isEmpty, open.allSatisfy({ $0.end.pace == .manual }) {
+            lines.append(say("pace.unsettled", count: open.count, ["names": names]))
+        } else if !open.isEmpty, open.allSatisfy(\.end.awaitsManualTimeout) {
             lines.append(say("manual.unsettled", count: open.count, ["names": names]))
         } else if let run = open.first {
             let isTen =
