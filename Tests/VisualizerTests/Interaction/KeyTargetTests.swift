@@ -71,13 +71,15 @@ struct KeyTargetTests {
         press("jx", on: &model)
         #expect(model.world.network.inFlightCount == count - 1)
         let dropped = try #require(model.selection.message)
+        press(":drop m\(dropped)\n", on: &model)
+        model.selection.message = dropped
         for key in "xX+D" {
             press(String(key), on: &model)
             #expect(
                 model.input.notice?.text.hasSuffix("m\(dropped) is no longer in flight") == true)
         }
         #expect(model.world.nodes.allSatisfy { $0.isUp })
-        #expect(model.world.network.inFlightCount == count - 1)
+        #expect(model.world.network.inFlightCount == count - 2)
     }
 
     @Test(

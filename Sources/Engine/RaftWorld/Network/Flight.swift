@@ -77,6 +77,8 @@ public struct Flight: Sendable {
     public internal(set) var isBehind = false
     /// Whether an input has delayed it.
     public internal(set) var isDelayed = false
+    /// Whether it is a copy, or has been copied.
+    var hasTwin = false
     /// The message that it is a copy of.
     public let original: Int?
     /// The generation of its scheduled arrival. Scheduled events with an older one are ignored.
@@ -91,6 +93,7 @@ public struct Flight: Sendable {
         self.event = event
         self.number = number
         self.original = original
+        hasTwin = original != nil
         self.message = message
         if case .message = cargo, case nil = data, case nil = stamp {
             extras = nil
@@ -114,6 +117,18 @@ public struct Flight: Sendable {
         arrivesAt = sentAt
         self.original = original
     }
+
+    /// Whether both stem from one message that was duplicated.
+    package func isTwin(of other: Flight) -> Bool {
+        guard hasTwin, other.hasTwin, number != other.number, sentAt == other.sentAt else {
+            return false
+        }
+        // The chunks of a snapshot share their message.
+        guard isPlainMessage else { return original == other.number || other.original == number }
+        return message == other.message
+    }
+
+    private var isPlainMessage: Bool { if case .message = cargo { true } else { false } }
 
     /// Bytes on the wire: a header, and what it carries.
     public var size: Int {

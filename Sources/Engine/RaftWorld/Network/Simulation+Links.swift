@@ -138,11 +138,17 @@ extension Simulation {
             number: number, message: flight.message, cargo: flight.cargo, data: flight.data,
             stamp: flight.stamp, event: eventCount, sentAt: flight.sentAt,
             arrivesAt: flight.arrivesAt, copyOf: flight.number)
+        noteCopy(of: flight.number)
         let slot = network.insert(copy)
         if isTimed {
             let time = max(now, flight.sentAt + draw(options.latency))
             reschedule(slot: slot, copy, at: inOrder(time, copy.message))
         }
+    }
+
+    mutating func noteCopy(of number: MessageNumber) {
+        guard let slot = network.slot(of: number) else { return }
+        network.update(slot: slot) { $0.hasTwin = true }
     }
 
     mutating func reschedule(slot: Int, _ flight: Flight, at time: VirtualTime) {

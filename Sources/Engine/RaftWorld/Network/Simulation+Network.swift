@@ -27,6 +27,7 @@ extension Simulation {
         guard hasLeft else { return }
         let link = network[message.from, message.to]
         if random.chance(partsPerMillion: link.faults.duplicate ?? options.duplicate) {
+            noteCopy(of: number)
             let copy = assignNumber(message, into: &trace).number
             record(
                 .duplicated(message: number, copy: copy), at: message.from, because: event,
@@ -46,6 +47,7 @@ extension Simulation {
         guard random.chance(partsPerMillion: link.faults.duplicate ?? options.duplicate) else {
             return
         }
+        noteCopy(of: flight.number)
         let copy = network.nextNumber()
         record(
             .duplicated(message: flight.number, copy: copy), at: flight.message.from,

@@ -13,7 +13,8 @@ struct MessageList {
 
     init(_ history: History) {
         numbers = history.world.network.numbersInFlight
-        losses = LostMessage.recent(in: history)
+        // At the manual pace, the list has only what the user can choose.
+        losses = history.world.pace == .manual ? [] : LostMessage.recent(in: history)
     }
 
     var count: Int { numbers.count + losses.count }

@@ -9,9 +9,10 @@ package struct MessagesView: View {
     package init(context: SideContext) { self.context = context }
 
     package func render(in rect: Rect, on buffer: inout ScreenBuffer) {
+        if isChoosing { return renderChoice(in: rect, on: &buffer) }
         let list = MessageList(context.history)
         let columns = MessageColumns(width: rect.width, context.world, l10n)
-        let (body, footers) = MessagesView.parts(of: rect)
+        let (body, footers) = parts(of: rect)
         if body.y > rect.y { columns.renderTitles(l10n, in: rect.row(0), on: &buffer) }
         renderFooters(in: footers, on: &buffer)
         let ranges = visibleRanges(of: list, in: body.height)
@@ -39,6 +40,25 @@ package struct MessagesView: View {
         }
     }
 
+    private var isChoosing: Bool { context.world.pace == .manual }
+
+    /// Lists the messages that wait for the user.
+    private func renderChoice(in rect: Rect, on buffer: inout ScreenBuffer) {
+        let (list, world) = (MessageList(context.history), context.world)
+        guard list.count > 0 else {
+            return buffer.write("  " + say("waiting.none"), .textDim, in: rect.row(0))
+        }
+        if parts(of: rect).body.y > rect.y {
+            buffer.write("  " + say("waiting.question"), .text, .bold, in: rect.row(0))
+        }
+        for (index, y) in shown(in: rect) {
+            guard let flight = world.network.flight(list.number(at: index)) else { continue }
+            let isSelected: Bool = flight.number == context.selectedMessage
+            WaitingRow(flight: flight, world: world, isSelected: isSelected, l10n: l10n)
+                .render(in: rect.row(y - rect.y), on: &buffer)
+        }
+    }
+
     /// The rows that fit. Messages in flight can squeeze the lost ones down to a third of the pane,
     /// and both parts scroll to keep the selection visible.
     private func visibleRanges(of list: MessageList, in height: Int) -> (
@@ -63,17 +83,18 @@ package struct MessagesView: View {
     }
 
     /// Splits the pane into the message rows and, if there is room, the totals below them.
-    private static func parts(of rect: Rect) -> (body: Rect, footers: Rect) {
+    private func parts(of rect: Rect) -> (body: Rect, footers: Rect) {
         let hasTitles = rect.height >= 5
-        let footers = rect.height >= 9 ? 2 : rect.height >= 6 ? 1 : 0
         let body = rect.dropFirst(rows: hasTitles ? 1 : 0)
+        guard !isChoosing else { return (body, body.suffix(rows: 0)) }
+        let footers = rect.height >= 9 ? 2 : rect.height >= 6 ? 1 : 0
         return (body.dropLast(rows: footers), body.suffix(rows: footers))
     }
 
     /// The rows of the list and where each is drawn.
     private func shown(in rect: Rect) -> [(index: Int, y: Int)] {
         let list = MessageList(context.history)
-        let body = MessagesView.parts(of: rect).body
+        let body = parts(of: rect).body
         let ranges = visibleRanges(of: list, in: body.height)
         let floor = body.height - ranges.lost.count
         return ranges.flying.enumerated().map { ($1, body.y + $0) }

@@ -93,7 +93,7 @@ private struct Availability: ModelLocalizing {
 
     /// An action that lacks a node is not disabled: it asks for one.
     private var reasonToAct: String? {
-        if action.lacksNode(in: model) { return nil }
+        if action.lacksNode(in: model) || action == .deliver && model.lacksChoice { return nil }
         guard let command = action.command(in: model) else {
             return action == .undo && !model.isAmongMessages
                 ? say("disabled.nobodyIsDown") : noMessage

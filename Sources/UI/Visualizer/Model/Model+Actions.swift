@@ -68,6 +68,7 @@ extension Model {
         case .members: askForMembershipChange()
         case .alignTimers: alignTimers()
         case .addNode: addNode()
+        case .deliver where lacksChoice: startChoosing()
         case .fault, .undo, .deliver, .duplicate, .campaign, .freeze, .thaw, .isolate, .healAll,
             .transfer, .spreadTimers, .overrule, .beat:
             if let command = action.command(in: self) { performAimed(command) }
@@ -181,7 +182,9 @@ extension Model {
 
     /// Backs out one level, innermost first.
     private mutating func stepOut() {
-        if stepOutOfCause() || returnFromAnswer() || selection.stepOut() { return }
+        if stepOutOfCause() || returnFromAnswer() { return }
+        if hasChosenNode || hasInterruptedChoice { return startChoosing() }
+        if selection.stepOut() { return }
         if !filter.isEmpty {
             filter = HistoryFilter()
         } else if !input.search.isEmpty {

@@ -140,7 +140,12 @@ extension Model {
         let echo = l10n.withDisplayNames(echo ?? line.description)
         let delivery = OrderedDelivery(line.script, in: world)
         let (oldStop, origin) = (runner.stopCondition, history.moves)
+        let selecting = MessageSelectionChange(by: line.script, in: self)
         guard let outcome = player.run(line, with: commands) else { return }
+        moveOn(after: selecting)
+        if options.pace != .manual, isClockStoppedAtTip, line.script?.name == "set" {
+            startChoosing()
+        }
         if world.requests.count > requestCount, case .propose = line.script {
             why.request = world.requests.count
         }
@@ -268,7 +273,9 @@ extension Model {
         default:
             let text =
                 line.flatMap { PartialCompaction($0.command, in: world) }?.sentence(l10n) ?? text
-            let isEvident: Bool = line?.moment == nil && line?.command.hasEvidentEffect == true
+            let isEvident: Bool =
+                line?.moment == nil && line?.command.hasEvidentEffect == true
+                || isChoosing && line?.command.isShownInList == true
             guard let parent else { return showNotice(isEvident ? .echo(text) : Notice(text)) }
             // Acting in the past starts a branch that the user did not ask for, so say so.
             let branch = history.branch.name
@@ -437,8 +444,18 @@ extension Command {
     fileprivate var hasEvidentEffect: Bool {
         switch self {
         case .step, .run, .runUntil, .propose, .client, .read, .workload, .campaign, .transfer,
-            .timers, .crash, .restart, .freeze, .thaw, .partition, .cut, .isolate, .heal, .rejoin:
+            .timers, .crash, .restart, .freeze, .thaw, .partition, .cut, .isolate, .heal, .rejoin,
+            .beat:
             true
+        default: false
+        }
+    }
+
+    /// Whether the list of waiting messages shows what it has done.
+    fileprivate var isShownInList: Bool {
+        switch self {
+        case .message(_, .deliver), .message(_, .drop), .message(_, .duplicate): true
+        case .set(let settings): settings.allSatisfy { $0.name == OptionRow.pace.name }
         default: false
         }
     }

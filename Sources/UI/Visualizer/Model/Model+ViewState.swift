@@ -62,7 +62,10 @@ extension Model {
     /// The node that the user selected last; nil while it does not exist, as before it was added.
     package internal(set) var selectedNode: NodeID? {
         get { selection.node(in: world) }
-        set { (selection.node, selection.isLeaderChosen) = (newValue, false) }
+        set {
+            (selection.node, selection.isLeaderChosen) = (newValue, false)
+            if newValue != nil, isChoosing { selection.message = nil }
+        }
     }
 
     /// The node that single-node panes show: the selected one, or else the leader, or else the one
@@ -94,7 +97,7 @@ extension Model {
     /// The campaign in whose column the cursor is. The cursor's row is that of `target`.
     var selectedCampaign: Campaign? { selection.campaign(in: world) }
 
-    var isAmongMessages: Bool { selection.isAmongMessages }
+    var isAmongMessages: Bool { selection.isAmongMessages && !hasChosenNode }
 
     /// The message in flight that keys act on: the one under the ballot grid's cursor, or the
     /// selected one while the Messages pane has the focus.
@@ -110,7 +113,7 @@ extension Model {
     /// The message that the inspector opens: the selected one, or the one in the history row that
     /// is being explained.
     var messageToInspect: Int? {
-        if selection.focus == .messages, selection.side == .messages { return selection.message }
+        if isAmongMessages { return selection.message }
         guard selection.focus == .history, let row = explainedRow else { return nil }
         return viewModel(of: row).arrow?.message
     }
@@ -130,7 +133,7 @@ extension Model {
     }
 
     /// The node that the inspector opens: `target`, if the Nodes pane has the focus.
-    var nodeToInspect: NodeID? { selection.focus == .nodes ? target : nil }
+    var nodeToInspect: NodeID? { selection.focus == .nodes || hasChosenNode ? target : nil }
 
     /// All the facts about a node.
     func facts(of node: NodeID) -> NodeFacts {

@@ -137,6 +137,7 @@ package struct Model: Sendable {
         if let number = selection.message, !history.lists(message: number) {
             selection.message = nil
         }
+        keepChoice()
         if world.verdict.isStopped { playback.isPlaying = false }
         showAnswer()
         findAwaited()

@@ -72,6 +72,7 @@ struct PanesMode: Mode {
         let hasOwnView: Bool = model.wayOut != nil && !model.isOnScript
         let canGoBack: Bool = hasOwnView || model.stepBeforeAnswer != nil || model.canLeaveLesson
         let back: [Action] = canGoBack ? [.back] : []
+        if model.isChoosing, !model.isOnScript { return .actions(choosingActions(in: model)) }
         let targeted: [Action] = ActionList.edits(in: model) + (hasOwnView ? aimed(in: model) : [])
         if !targeted.isEmpty {
             return .actions(
@@ -81,6 +82,19 @@ struct PanesMode: Mode {
             return .actions(back + pageActions(in: model))
         }
         return .usual(last: lastActions(in: model, back: back))
+    }
+
+    /// The keys of the manual pace. None of them plays or steps, because nothing would happen.
+    private func choosingActions(in model: Model) -> [Action] {
+        let starting: [Action] = model.world.leaders.isEmpty ? [.campaign] : [.beat, .propose]
+        var aimed: [Action] = starting
+        if model.hasChosenNode {
+            aimed = [.campaign, .fault, .back] + starting
+        } else if model.messageInFocus != nil {
+            aimed = [.deliver, .fault, .duplicate]
+        }
+        let way: [Action] = model.world.verdict.isStopped ? [.overrule] : []
+        return way + aimed + [.why, .stepBack, .menu] + starting + [.back, .help, .quit]
     }
 
     /// The keys for a selected message or link, which have other meanings then.
@@ -101,6 +115,7 @@ struct PanesMode: Mode {
     private func lastActions(in model: Model, back: [Action]) -> [Action] {
         var actions: [Action] = [.overrule]
         if model.world.stoppingFinding != nil { actions += [.source, .rebuild] }
+        if model.lacksChoice { actions.append(.deliver) }
         if model.isExperimenting { actions.append(.nextStop) }
         if model.selection.focus != .nodes { actions += back }
         actions += model.isAmongMessages ? [.healAll] : [.healAll, .undo]
@@ -132,7 +147,7 @@ extension Model {
     /// What escape undoes in the view, in a word or two; nil if the view is the usual one.
     var wayOut: String? {
         var inner: Selection = selection
-        if inner.stepOut() { return l10n.say("status.close") }
+        if !hasChosenNode, inner.stepOut() { return l10n.say("status.close") }
         if !filter.isEmpty || !input.search.isEmpty { return l10n.say("status.clear") }
         return selectedNode.map { l10n.say("status.deselect", ["node": $0]) }
     }

@@ -15,7 +15,7 @@ extension Model {
         }
         // The user can still move the cursor to what the page hides.
         if page != nil, selectedCampaign != nil { page?.focus.fields.insert(.ballots) }
-        if isAmongMessages { page?.focus.fields.insert(.messages) }
+        if selection.isAmongMessages { page?.focus.fields.insert(.messages) }
         return page
     }
 

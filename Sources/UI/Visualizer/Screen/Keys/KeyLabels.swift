@@ -27,6 +27,7 @@ struct KeyLabels: ModelLocalizing {
         case .playOrPause where model.playback.isPlaying: return say("status.pause")
         case .fault where model.isAmongMessages && model.messageInFocus == nil:
             return say("status.dropAny")
+        case .deliver where model.lacksChoice: return say("waiting.choose")
         case .propose, .fault, .undo, .isolate, .deliver: return targetedLabel(for: action)
         // In the ballot grid, the key that elsewhere drops a message crashes a node.
         case .menu where model.selectedCampaign != nil:
