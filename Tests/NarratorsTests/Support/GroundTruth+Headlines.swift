@@ -12,6 +12,8 @@ extension GroundTruth {
         case .volatileRestart(let news, let commit):
             return confirms(news) && raft(news.event.node).log.committed == commit
                 && world.options.rules == .paper
+        case .delivery(let delivery, let news):
+            return news.map(confirms) ?? confirms(delivery)
         case .crash(let id, let loss): return confirms(loss, of: id)
         case .commandLost(let id, let request):
             let entry = request.position ?? .zero
@@ -368,6 +370,35 @@ extension GroundTruth {
         case .read(.postponed(_, _, let term)):
             return leads(id, term) && !committed.values.contains { $0.by == term }
         default: return false
+        }
+    }
+}
+
+extension GroundTruth {
+    /// Whether the receiver is in the state that the outcome of a delivery by hand implies.
+    fileprivate func confirms(_ delivery: DeliveryClaim) -> Bool {
+        let message: Message = delivery.message
+        if case .lost = delivery.outcome { return delivery.event.lostMessage != nil }
+        let receiver = raft(message.to)
+        let progress = receiver.progress(of: message.from)
+        switch delivery.outcome {
+        case .news, .lost: return false
+        case .queued: return world.node(message.to)?.simulatedPeer?.phase != .idle
+        case .ignored(.staleTerm, let term), .ignored(.staleLeaderTold, let term):
+            return message.term < term && term == receiver.term
+        case .ignored(_, let term): return term == receiver.term
+        case .voted, .votedAgain: return receiver.vote == message.from
+        case .counted(let campaign): return confirms(campaign)
+        case .notCounted, .earlierRequestRejected: return receiver.role != .follower
+        case .acknowledged(_, let match), .alreadyAcknowledged(let match),
+            .rejectionIgnored(let match, _):
+            return progress?.match == match
+        case .signOfLife, .rejectionTaken: return receiver.role == .leader
+        case .appended(let entries), .alreadyStored(let entries):
+            return receiver.log.entries.lastIndex >= entries.upperBound
+        case .belowCommit(let commit), .commitLearned(let commit):
+            return receiver.log.committed == commit
+        case .timerReset: return receiver.leader == message.from
         }
     }
 }

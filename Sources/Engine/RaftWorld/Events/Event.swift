@@ -28,6 +28,8 @@ public struct Event: Hashable, Sendable {
     package internal(set) var isAboutSnapshotReply = false
     /// Whether it writes a hard state whose term and vote were on the disk already.
     package internal(set) var keepsTermAndVote = false
+    /// Whether it is the arrival or the loss of the message that `deliver` has named.
+    package internal(set) var isByHand = false
     /// prevLogIndex and prevLogTerm, if it sends an AppendEntries that is a stage of a repair.
     package internal(set) var probed = Position.zero
     /// The number of the user's request of which it is a stage; 0 if there is none.

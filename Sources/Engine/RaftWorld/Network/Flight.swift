@@ -79,6 +79,8 @@ public struct Flight: Sendable {
     public internal(set) var isDelayed = false
     /// Whether it is a copy, or has been copied.
     var hasTwin = false
+    /// Whether its original or one of its copies has reached the receiver already.
+    var isRepeat = false
     /// The message that it is a copy of.
     public let original: Int?
     /// The generation of its scheduled arrival. Scheduled events with an older one are ignored.

@@ -134,10 +134,11 @@ extension Simulation {
         record(
             .duplicated(message: flight.number, copy: number), at: flight.message.from,
             because: flight.event, into: &trace)
-        let copy = Flight(
+        var copy = Flight(
             number: number, message: flight.message, cargo: flight.cargo, data: flight.data,
             stamp: flight.stamp, event: eventCount, sentAt: flight.sentAt,
             arrivesAt: flight.arrivesAt, copyOf: flight.number)
+        copy.isRepeat = flight.isRepeat
         noteCopy(of: flight.number)
         let slot = network.insert(copy)
         if isTimed {

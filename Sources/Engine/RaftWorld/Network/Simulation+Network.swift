@@ -199,6 +199,7 @@ extension Simulation {
             return nil
         }
         network.countDelivered(flight)
+        if flight.hasTwin, keepsRecords { noteArrival(ofTwin: copy flight) }
         catchUp(server)
         guard !flight.isPlain else { return deliverMessage(flight, to: server, into: &trace) }
         switch flight.cargo {

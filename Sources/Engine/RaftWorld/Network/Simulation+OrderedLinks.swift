@@ -74,6 +74,6 @@ extension Simulation {
             if deliver(first, slot: slot, into: &trace) == .wrongState { return .wrongState }
         }
         // One of those deliveries may have violated an invariant.
-        return violation == nil ? deliver(flight, slot: slot, into: &trace) : nil
+        return violation == nil ? deliverByHand(slot: slot, into: &trace) : nil
     }
 }

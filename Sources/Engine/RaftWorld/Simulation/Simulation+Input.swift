@@ -18,6 +18,7 @@ extension Simulation {
         settleReports(into: &trace)
         if isClockStopped, refusal?.changesNothing != true { finishLocalWork(into: &trace) }
         if !openElections.isEmpty { reportSplitVotes(into: &trace) }
+        if keepsRecords, case .message(_, .deliver) = input { endHandDelivery() }
         discardObsoleteEvents()
         return refusal
     }

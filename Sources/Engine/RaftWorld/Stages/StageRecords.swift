@@ -9,6 +9,7 @@ struct StageRecords: Sendable {
     var unawaited = UnawaitedRequests()
     var repair = LogRepair()
     var repeats = RepeatRecord()
+    var handDelivery: HandDelivery?
     /// When each node last crashed.
     var crashTimes: [NodeID: VirtualTime] = [:]
     /// The term and the vote that each node has last written, or restarted with.

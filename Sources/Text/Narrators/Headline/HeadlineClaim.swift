@@ -7,6 +7,8 @@ package enum HeadlineClaim: Sendable {
     case event(HeadlineEvent)
     /// At a stop whose event has no headline of its own: that it has happened, in History's words.
     case happened(Event)
+    /// The last move is a delivery by hand. `news` is nil unless that is the delivery's outcome.
+    indirect case delivery(DeliveryClaim, news: HeadlineClaim?)
     /// The requests that the user has just sent to one node; at least one.
     case requests([UserRequest])
     /// A node has won a term that a later leader has already left behind.
@@ -84,6 +86,10 @@ package enum HeadlineClaim: Sendable {
         of world: Simulation, _ access: SimulatorAccess, _ events: Window<Event>,
         at subject: StopSubject? = nil
     ) {
+        if let delivery = DeliveryClaim(in: world, events) {
+            self = .delivery(delivery, news: Self.news(of: delivery, world, access, events))
+            return
+        }
         if let news = subject?.news {
             self = HeadlineClaim(about: news, world, access, events)
             return
@@ -98,6 +104,19 @@ package enum HeadlineClaim: Sendable {
             }
         }
         self = Self.workUnderWay(in: world, access) ?? Self.state(of: world, access)
+    }
+
+    private static func news(
+        of delivery: DeliveryClaim, _ world: Simulation, _ access: SimulatorAccess,
+        _ events: Window<Event>
+    ) -> Self? {
+        guard case .news = delivery.outcome else { return nil }
+        // The headlines about answers are worded for real votes.
+        let event: Event = delivery.event
+        let isPreVote: Bool = event.voteAnswer?.isPreVote ?? event.voteCount?.isPreVote ?? false
+        let hasOwnWords: Bool = event.voteAnswer?.verdict == .ignored
+        return isPreVote && !hasOwnWords
+            ? .happened(event) : HeadlineClaim(about: event, world, access, events)
     }
 
     /// Whether it says what has come of its news, rather than what the news was.

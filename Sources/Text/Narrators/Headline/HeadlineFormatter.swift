@@ -88,6 +88,8 @@ package struct HeadlineFormatter: Localizing {
         case .requests(let requests):
             return Headline(text: l10n.capitalized(UserRequestFormatter.sending(requests, l10n)))
         case .event(let news): return headline(news)
+        case .delivery(let delivery, let news):
+            return DeliveryFormatter(claim: delivery, l10n: l10n).headline(news: news)
         case .crash(let node, let loss):
             return headline(
                 loss.count == 0 ? .crashed : .crashedWriting, count: loss.count,
@@ -331,7 +333,7 @@ package struct HeadlineFormatter: Localizing {
         return Headline(text: text, more: votes(of: campaign))
     }
 
-    private func votes(of campaign: CampaignProgress) -> String {
+    func votes(of campaign: CampaignProgress) -> String {
         let rest =
             switch campaign.rest {
             case .ownVote: say(campaign.isPreVote ? "headline.ownPreVote" : "headline.ownVote")

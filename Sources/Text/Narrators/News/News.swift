@@ -53,7 +53,9 @@ package struct News {
     var isMinor: Bool { event.isMinor && !isAction }
 
     /// Whether it is worth a stop. A campaign is news when it begins, wherever its stop is.
-    var endsStep: Bool {
+    var endsStep: Bool { event.isByHand || isStory }
+
+    private var isStory: Bool {
         guard !isMinor, event.milestone != .votesRequested else { return false }
         return event.milestone != nil || event.level == .story
     }
@@ -77,6 +79,7 @@ package struct News {
     /// For an event that ends a step, whether playback tells it.
     /// - Parameter hasWorkload: whether clients fill the log again and again.
     func isPlayed(hasWorkload: Bool) -> Bool {
+        if event.isByHand, !isStory { return false }
         if kind.playing == .always || kind.playing == .never { return kind.playing == .always }
         if let stage = event.milestone {
             return stage.isPlayed && !(hasWorkload && stage.isAboutCompaction)

@@ -10,6 +10,7 @@ import RaftSim
 /// - With that target, a campaign's stop is where it sends its requests, which is after it has
 ///   counted its own vote. Campaigns that begin at one instant share the stop of the last to send.
 ///   A campaign that the user has ordered has its stop at that action.
+/// - A delivery by hand is a stop, and no later move postpones it.
 /// - With that target, the last change of a node before a lull or an action is a stop too.
 ///
 /// The stops depend only on the events, so they are the same in both directions, and on a replay.
@@ -143,6 +144,7 @@ package struct StopFinder: Sendable {
         open = OpenStop(
             stop: StepStop(moves: moves, event: news), trigger: move[0],
             lastPhase: phase(after: move[0]), unsentVote: unsentVote(in: move))
+        if move.contains(where: { $0.isByHand }) { closeOpenStop() }
     }
 
     private mutating func closeOpenStop() {

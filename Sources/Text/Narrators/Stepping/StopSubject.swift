@@ -11,11 +11,15 @@ package struct StopSubject: Sendable {
 
     /// - Returns: nil if the cursor is not at a stop.
     package init?(in history: History) {
-        guard let stop = history.stopAtCursor, let index = stop.subject(in: history.events) else {
+        if let delivery = DeliveryClaim(in: history.world, history.events) {
+            event = delivery.event
+            news = event
+        } else if let stop = history.stopAtCursor, let index = stop.subject(in: history.events) {
+            event = history.events[index]
+            news = stop.isLastChange ? nil : event
+        } else {
             return nil
         }
-        event = history.events[index]
-        news = stop.isLastChange ? nil : event
         campaign = event.candidate.flatMap { history.world.campaigns.latest(of: $0)?.id }
     }
 }

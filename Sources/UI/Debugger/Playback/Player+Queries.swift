@@ -39,6 +39,11 @@ extension Player {
     /// History lists this row even if the story otherwise leaves it out.
     package var subjectRow: Int? { subjectIndex.flatMap(row(ofEvent:)) }
 
+    /// The row of the delivery by hand that the last move has made, at any level of detail.
+    package var deliveryRow: Int? {
+        DeliveryClaim(in: world, history.events).flatMap { row(ofEventNumbered: $0.event.number) }
+    }
+
     /// The moves in which a row happened.
     package func moves(ofRow number: Int) -> ClosedRange<Int> {
         let rows = story.rows

@@ -100,6 +100,7 @@ package struct LinearApp: Sendable {
         didReportSelection = false
         let recording = model.recording.number
         model.searches.longTask?.reset(afterKey: true)
+        let moves: Int = model.history.moves
         var lines = execute(text)
         finishSearch()
         _ = model.backend.catchUp(&model)
@@ -111,6 +112,7 @@ package struct LinearApp: Sendable {
         lines += report(
             since: before, didReportPosition: !lines.isEmpty, didReportSelection: didReportSelection
         )
+        if model.history.moves > moves { lines += delivery() }
         if model.recording.number != recording, model.isInLesson { lines += ruleSetNote }
         if lines.isEmpty { lines = [format.noChange(text)] }
         return speakable(lines)
@@ -227,7 +229,8 @@ package struct LinearApp: Sendable {
         let moves: Int = model.history.moves
         // The Source pane has the breakpoints, at which continuing stops.
         if model.source?.perform(action, in: &model) != true { model.update(action) }
-        if action == .stepForward, model.history.moves > moves, !isSubjectTheLastRow {
+        let isDelivery: Bool = model.world.handDelivery != nil
+        if action == .stepForward, model.history.moves > moves, !isDelivery, !isSubjectTheLastRow {
             return changes.report(of: model) + stage()
         }
         return action == .playOrPause ? [] : settle(wasPlaying: wasPlaying)
@@ -243,6 +246,13 @@ package struct LinearApp: Sendable {
     private func stage() -> [String] {
         let headline = model.headline(l10n)
         return [LinearPresenter(model).statusLine(), headline.text].map { format.line(.now, $0) }
+    }
+
+    /// What the receiver did and why, if the last move is a delivery by hand.
+    private func delivery() -> [String] {
+        guard model.world.handDelivery != nil, !model.world.verdict.isStopped else { return [] }
+        let headline = HeadlineFormatter(l10n).headline(of: model.world, model.history.events)
+        return [LinearNodePresenter(model).line(headline)]
     }
 
     /// Explains an event. If that event was the last one explained, moves on to its cause.

@@ -13,14 +13,17 @@ struct LinearNodePresenter: ModelLocalizing {
 
     /// The headline for this moment, then the nodes and campaigns in the order of the screen.
     func nodes() -> [String] {
-        let headline = model.headline(l10n)
         let viewModel = model.overview
         let nodes = viewModel.groups.flatMap(Array.init)
-        let more = headline.more.isEmpty ? "" : " " + l10n.capitalized(headline.more)
-        return [format.line(.now, format.punctuated(headline.text) + more)]
+        return [line(model.headline(l10n))]
             + nodes.map { node in
                 row(NodeFacts(node, in: viewModel, l10n, model.glyphs))
             } + world.campaigns.inOrder.map { ballots(of: nodes, in: $0) }
+    }
+
+    func line(_ headline: Headline) -> String {
+        let more = headline.more.isEmpty ? "" : " " + l10n.capitalized(headline.more)
+        return format.line(.now, format.punctuated(headline.text) + more)
     }
 
     /// A column of the ballot grid, or some of its cells.

@@ -150,7 +150,11 @@ extension Model {
             why.request = world.requests.count
         }
         applyOptions(changedFrom: options)
-        if isClockStoppedAtTip { pause() }
+        // Playback would replace the headline before it is read.
+        if isClockStoppedAtTip || history.moves > origin && world.handDelivery != nil {
+            pause()
+            selectedRow = nil
+        }
         // Naming the speed that is already set undoes the speed keys.
         if case .set(let settings) = line.script, settings.contains(where: { $0.name == "speed" }) {
             playback.speed = world.options.speed
@@ -445,7 +449,7 @@ extension Command {
         switch self {
         case .step, .run, .runUntil, .propose, .client, .read, .workload, .campaign, .transfer,
             .timers, .crash, .restart, .freeze, .thaw, .partition, .cut, .isolate, .heal, .rejoin,
-            .beat:
+            .beat, .message(_, .deliver):
             true
         default: false
         }
@@ -454,7 +458,7 @@ extension Command {
     /// Whether the list of waiting messages shows what it has done.
     fileprivate var isShownInList: Bool {
         switch self {
-        case .message(_, .deliver), .message(_, .drop), .message(_, .duplicate): true
+        case .message(_, .drop), .message(_, .duplicate): true
         case .set(let settings): settings.allSatisfy { $0.name == OptionRow.pace.name }
         default: false
         }

@@ -174,7 +174,7 @@ extension Model {
     /// The number of the row that the Why pane explains.
     var explainedRowNumber: Int? {
         if let selectedRow, story.rows.indices.contains(selectedRow) { return selectedRow }
-        return player.toldRow ?? player.subjectRow ?? player.newestRow
+        return player.toldRow ?? player.subjectRow ?? player.deliveryRow ?? player.newestRow
     }
 
     var explainedRow: EventRow? { explainedRowNumber.map { story.rows[$0] } }

@@ -74,7 +74,8 @@ struct WhyViewModel: Sendable {
         let order: [WhyStep] = timers.map { [WhyStep("", $0)] } ?? []
         let departures: [WhyStep] = Self.departures(in: row, events, world, l10n)
         steps =
-            order + decisions.filter { !$0.operands.isEmpty || $0.outcome != headline } + departures
+            order + Self.delivery(in: row, explained)
+            + decisions.filter { !$0.operands.isEmpty || $0.outcome != headline } + departures
         departureCount = departures.count
         holders = WhyViewModel.holders(of: row, events, l10n)
         let decided = WhyViewModel.rules(facts.map(\.fact), first: viewModel.rule)
@@ -88,10 +89,27 @@ struct WhyViewModel: Sendable {
         rules = race?.lostTerm == nil ? decided : retry + others
         effects = Self.effects(of: row, in: explained).map(WhyExplainer(l10n).effect)
         bugs = WhyViewModel.bugs(behind: row, events, world)
-        let sent = events[row.events].compactMap { event -> Int? in
+        message = Self.messages(sentIn: row, events).first {
+            player.world.network.flight($0) != nil
+        }
+    }
+
+    private static func messages(sentIn row: EventRow, _ events: Window<Event>) -> [Int] {
+        events[row.events].compactMap { event -> Int? in
             if case .network(.sent(let number, _, _)) = event.kind { number } else { nil }
         }
-        message = sent.first { player.world.network.flight($0) != nil }
+    }
+
+    /// What no fact says about a delivery by hand: that the message was a duplicate, or why it
+    /// changed nothing.
+    private static func delivery(in row: EventRow, _ explained: ExplainedRow) -> [WhyStep] {
+        let events: Window<Event> = explained.around.events
+        guard let arrival = row.events.first(where: { events[$0].isByHand }) else { return [] }
+        let world: Simulation = explained.world
+        guard world.handDelivery?.arrival == events[arrival].number,
+            let sentence = HeadlineFormatter(explained.l10n).reasonWithoutFact(in: world, events)
+        else { return [] }
+        return [WhyStep("", sentence)]
     }
 
     private static func departures(
