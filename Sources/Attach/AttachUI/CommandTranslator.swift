@@ -62,6 +62,9 @@ struct CommandTranslator: Localizing {
                 : PrintedOutput.word(CommandFormatter(l10n).cell(entry))
             return [.propose(try node(reference), text: text)]
         case .campaign(let reference), .beat(let reference): return [.timeout(try node(reference))]
+        case .campaigns(let nodes):
+            return world.resolve(nodes).intersection(world.runningNodes)
+                .filter { world.state(of: $0).role != .leader }.map { .timeout($0) }
         case .tick(let reference, let count):
             return [.tick(try node(reference), count: min(count, 60_000))]
         case .crash(let reference, _, _): return [.crash(try node(reference))]

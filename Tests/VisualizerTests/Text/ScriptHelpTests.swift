@@ -85,8 +85,8 @@ struct ScriptHelpTests {
         let l10n = ScriptHelpTests.l10n
         #expect(
             HelpFormatter(l10n).help(about: "timeout") == """
-                campaign NODE (also timeout)
-                Makes the node start an election now.
+                campaign SET (also timeout)
+                Makes these nodes start an election now, as in campaign n1 n3 or campaign all.
                 Example: campaign n2
                 """)
         #expect(HelpFormatter(l10n).help(about: "start")?.contains("Option: start=0/0") == true)

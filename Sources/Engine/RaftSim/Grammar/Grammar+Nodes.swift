@@ -18,9 +18,7 @@ extension Grammar {
             return .propose(node, try reader.proposedCommand(), header: header)
         },
         CommandRow(
-            "campaign", "NODE", example: "campaign n2",
-            aliases: ["timeout"]
-        ) { reader throws(ParseError) in .campaign(try reader.node()) },
+            "campaign", "SET", example: "campaign n2", aliases: ["timeout"], parse: campaign),
         CommandRow("tick", "NODE [N]", example: "tick n2 10") { reader throws(ParseError) in
             let node = try reader.node()
             let count = reader.isAtEnd ? 1 : try reader.number(.count, in: 1...10_000)
@@ -83,6 +81,16 @@ extension Grammar {
             .compact(try reader.node(), try reader.number(.index))
         },
     ]
+
+    private static func campaign(_ reader: inout TokenReader) throws(ParseError) -> Command {
+        var ahead: TokenReader = reader
+        let startsWithNode: Bool = (try? ahead.node()) != nil
+        let rest: String? = startsWithNode ? ahead.bareWord : reader.bareWord
+        guard let rest, TokenReader.looksLikeNodes(rest) else {
+            return .campaign(try reader.node())
+        }
+        return .campaigns(NodeSetReference(try reader.locatedNodeSet().map({ $0.item })))
+    }
 
     /// From 1% to 1,000% of normal speed, in parts per million.
     private static let clockRates = 10_000...10_000_000

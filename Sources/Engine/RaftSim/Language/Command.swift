@@ -24,6 +24,8 @@ public enum Command: Hashable, Sendable {
     case workload(Workload?)
     case disk(NodeReference, DiskFaults)
     case campaign(NodeReference)
+    /// A `campaign` for each of these nodes that is running and doesn't lead.
+    case campaigns(NodeSetReference)
     case tick(NodeReference, count: Int)
     case beat(NodeReference)
     case timers(TimerOrder)
@@ -90,7 +92,7 @@ public enum Command: Hashable, Sendable {
         case .client: "client"
         case .workload: "workload"
         case .disk: "disk"
-        case .campaign: "campaign"
+        case .campaign, .campaigns: "campaign"
         case .tick: "tick"
         case .beat: "beat"
         case .timers: "timers"
@@ -144,7 +146,7 @@ public enum Command: Hashable, Sendable {
             .workload, .disk, .campaign, .tick, .beat, .timers, .add, .change, .transfer, .read,
             .forget, .clock, .crash, .restart, .wipe, .sync, .freeze, .thaw, .partition, .cut,
             .isolate, .heal, .rejoin, .link, .message, .snapshot, .compact, .unreachable, .report,
-            .breakRule, .mendRule, .branch:
+            .breakRule, .mendRule, .branch, .campaigns:
             true
         }
     }
@@ -180,7 +182,7 @@ public enum Command: Hashable, Sendable {
         // These are about something other than one node, even if they name some.
         case .format, .cluster, .observe, .set, .step, .run, .runUntil, .goOn, .stopWhen, .stopOff,
             .client, .workload, .timers, .add, .partition, .cut, .heal, .link, .message, .breakRule,
-            .mendRule, .narration, .branch:
+            .mendRule, .narration, .branch, .campaigns:
             self
         }
     }
@@ -227,6 +229,7 @@ extension Command: CustomStringConvertible {
         case .propose(let node, let command, let header):
             "propose \(node) \(header)\(command)"
         case .campaign(let node): "campaign \(node)"
+        case .campaigns(let nodes): "campaign \(nodes)"
         case .tick(let node, let count): "tick \(node)" + (count == 1 ? "" : " \(count)")
         case .beat(let node): "beat \(node)"
         case .timers(let order): "timers \(order.rawValue)"

@@ -60,7 +60,7 @@ extension Command {
         switch self {
         case .crash, .freeze, .wipe, .disk, .clock, .breakRule, .set, .campaign, .transfer,
             .isolate, .partition, .cut, .link, .message(_, .drop), .message(_, .hold),
-            .message(_, .delay):
+            .message(_, .delay), .campaigns:
             .fault
         case .restart, .thaw, .mendRule, .heal, .rejoin, .message(_, .release): .repair
         case .propose, .client: .proposal

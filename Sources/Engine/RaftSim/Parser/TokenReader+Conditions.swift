@@ -68,8 +68,12 @@ extension TokenReader {
     }
 
     private static func fieldName(_ word: SourceWord) throws(ParseError) -> FieldName {
-        if let name = FieldName(rawValue: String(word.text)) { return name }
-        throw word.fail(.isNo(.field), expected: .oneOf(fields), among: fields)
+        let all: [FieldName] = FieldName.allCases
+        if let name = all.first(where: { word.text.isAmong([$0.rawValue] + $0.displayedNames) }) {
+            return name
+        }
+        let names: [String] = fields + all.flatMap { $0.displayedNames }
+        throw word.fail(.isNo(.field), expected: .oneOf(fields), among: names)
     }
 
     /// Parses a comparison that suits the field: only numbers have an order.
@@ -133,12 +137,15 @@ extension TokenReader {
         take("on") ? NodeSetReference(try locatedNodeSet().map({ $0.item })) : .all
     }
 
-    /// Parses a message type, named as in etcd's raft.
+    /// Parses a message type, named as in etcd's raft or as on the screen.
     mutating func messageKind() throws(ParseError) -> MessageKind {
         let kinds = MessageKind.allCases
-        return try parseWord(.message, expected: .messageKind, among: kinds.map({ $0.word })) {
+        let names: [String] = kinds.map({ $0.word }) + kinds.flatMap { $0.displayedNames }
+        let kind: MessageKind = try parseWord(.message, expected: .messageKind, among: names) {
             text in
-            kinds.first { $0.word == text }
+            kinds.first { $0.word == text || text.isAmong($0.displayedNames) }
         }
+        guard let reply = kind.replyKind, take("reply") else { return kind }
+        return reply
     }
 }

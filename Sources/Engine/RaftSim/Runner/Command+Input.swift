@@ -17,7 +17,7 @@ extension Simulation {
     /// The input that a command stands for, with words such as `leader` resolved in this world.
     /// - Throws: `.refused` if the command names a node or a leader that does not exist,
     ///   `.conflict` if its options conflict.
-    /// - Returns: nil if the command is not an input: movement, branches, narration and assertions.
+    /// - Returns: nil if the command is not one input, such as movement, narration or an assertion.
     func input(of command: Command) throws(InputProblem) -> Input? {
         switch command {
         case .set(let settings): .setOptions(try applied(settings))
@@ -66,7 +66,7 @@ extension Simulation {
         case .link(let link, let faults): .links(.linkFaults(try existing(link), faults))
         case .message(let number, let order): .message(number, order)
         case .format, .cluster, .observe, .step, .run, .runUntil, .stopWhen, .stopOff, .branch,
-            .narration:
+            .narration, .campaigns:
             nil
         }
     }

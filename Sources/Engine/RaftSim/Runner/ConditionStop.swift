@@ -12,6 +12,8 @@ package struct ConditionStop: Sendable {
     /// Something that a part reads, as a script spells it, before and after the last move.
     package struct Value: Sendable {
         package let name: String
+        /// The node that it is about; nil for a value of the whole cluster.
+        package let node: NodeID?
         /// Nil if it was unknown.
         package let old: String?
         package let new: String
@@ -22,6 +24,14 @@ package struct ConditionStop: Sendable {
     package let condition: Condition
     /// Empty if the condition does not hold.
     package let parts: [Part]
+
+    /// The first message that has made the condition true.
+    package var message: Int? { parts.flatMap { $0.messages }.first?.number }
+
+    /// The first node whose value has changed.
+    package var node: NodeID? {
+        parts.flatMap { $0.values }.first { $0.hasChanged && $0.node != nil }?.node
+    }
 
     /// - Parameter earlier: the cluster before the move that has led to `world`.
     package init(_ condition: Condition, from earlier: Simulation, to world: Simulation) {
@@ -35,8 +45,8 @@ package struct ConditionStop: Sendable {
         }
         .map { part in
             let old: [Reading] = earlier.readings(for: part)
-            let values: [Value] = world.readings(for: part).map { name, text in
-                Value(name: name, old: old.first { $0.name == name }?.text, new: text)
+            let values: [Value] = world.readings(for: part).map { name, node, text in
+                Value(name: name, node: node, old: old.first { $0.name == name }?.text, new: text)
             }
             let messages: [SentMessage] = world.messages(matching: part, since: baseline)
             return Part(condition: part, values: values, messages: messages)
@@ -53,7 +63,7 @@ extension History {
     }
 }
 
-private typealias Reading = (name: String, text: String)
+private typealias Reading = (name: String, node: NodeID?, text: String)
 
 extension Simulation {
     fileprivate func holdingParts(of condition: Condition, since baseline: ConditionBaseline)
@@ -71,24 +81,25 @@ extension Simulation {
         case .not, .and, .or: condition.parts.flatMap { readings(for: $0) }
         case .leader, .leaderIs, .leaders:
             unknowns(in: condition).isEmpty ? [leadership(for: condition)] : []
-        case .count(let word, _, _): [(word.rawValue, String(count(of: word)))]
+        case .count(let word, _, _): [(word.rawValue, nil, String(count(of: word)))]
         case .value(let key, _, _, let nodes), .noValue(let key, let nodes):
             nodeIndices(of: nodes).map { reading(ofKey: key, at: $0) }
         default:
             fields(readBy: condition).compactMap { field in
-                value(of: field).map { (field.description, $0.text) }
+                value(of: field).map { (field.description, resolve(field.node), $0.text) }
             }
         }
     }
 
     private func leadership(for condition: Condition) -> Reading {
-        if case .leaders = condition { return ("leaders", String(leaderCount)) }
-        return ("leader", (leader ?? .none).description)
+        if case .leaders = condition { return ("leaders", nil, String(leaderCount)) }
+        return ("leader", leader, (leader ?? .none).description)
     }
 
     private func reading(ofKey key: [UInt8], at server: Int) -> Reading {
         let value: [UInt8]? = nodes[server].simulatedPeer?.machine.data[key]
         let text: String? = value.map { Quoting.word(Array($0.prefix(Finding.longestValue))) }
-        return ("\(Quoting.word(key)) on \(nodes[server].id)", text ?? FieldValue.absent.text)
+        let id: NodeID = nodes[server].id
+        return ("\(Quoting.word(key)) on \(id)", id, text ?? FieldValue.absent.text)
     }
 }

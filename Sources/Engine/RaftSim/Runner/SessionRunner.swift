@@ -238,6 +238,7 @@ public struct SessionRunner: Sendable {
         case .stopWhen(let condition): stopCondition = condition
         case .stopOff: stopCondition = nil
         case .branch(let command): try run(command)
+        case .campaigns(let nodes): return try campaign(nodes)
         default:
             return try perform(command)
         }
@@ -342,6 +343,22 @@ public struct SessionRunner: Sendable {
     }
 
     // MARK: Inputs
+
+    /// Starts the elections at one instant. Each is an input of its own.
+    private mutating func campaign(_ reference: NodeSetReference) throws(Failure) -> InputRefusal? {
+        guard let named = history?.world.resolve(reference), let world = history?.world else {
+            throw .noCluster
+        }
+        guard named.allSatisfy({ world.node($0) != nil }) else { return .noSuchNode }
+        let able: [NodeID] = named.filter {
+            world.runningNodes.contains($0) && world.state(of: $0).role != .leader
+        }
+        guard !able.isEmpty else { return world.commandRefusal ?? .wrongState }
+        for id in able {
+            if let refusal = try perform(.campaign(.node(id))) { return refusal }
+        }
+        return nil
+    }
 
     private mutating func perform(_ command: Command) throws(Failure) -> InputRefusal? {
         guard history != nil else { throw .noCluster }

@@ -12,6 +12,8 @@ package struct Playback: Sendable {
     package var changes: StepChanges?
     /// The last place at which the player has looked for a stop, and what it found.
     var foundSubject: (place: ExactPlace, subject: StopSubject?)?
+    /// Where the stop condition has last come true, and why.
+    package var watchpointStop: (place: ExactPlace, stop: ConditionStop)?
     /// What happens next if the user changes nothing, and whether it is shown.
     package var forecast: UpcomingEvents?
     package var isForecastShown = true

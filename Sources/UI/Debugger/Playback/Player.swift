@@ -189,12 +189,11 @@ package struct Player: Sendable {
     }
 
     /// Pauses at the stop condition, which has come true, and clears it.
-    package mutating func stop(at condition: Condition, _ l10n: Localizer) -> Notice {
+    package mutating func stop(at condition: Condition, _ l10n: Localizer) -> ConditionStop {
         playback.isPlaying = false
         findChanges(l10n)
         runner.clearStop()
-        let stop: ConditionStop = history.stop(at: condition, since: playback.beforeMove.moves)
-        return StopFormatter(l10n).notice(stop)
+        return history.stop(at: condition, since: playback.beforeMove.moves)
     }
 
     /// Pauses because the recording is full.
@@ -204,8 +203,10 @@ package struct Player: Sendable {
     }
 
     /// Runs until a condition becomes true, first through recorded moves, then new ones.
-    package mutating func run(until condition: Condition, _ l10n: Localizer) -> Notice {
-        let time = world.now
+    /// - Throws: why it has not.
+    package mutating func run(until condition: Condition, _ l10n: Localizer) throws(Notice)
+        -> ConditionStop
+    {
         stepOrigins = []
         playback.jumps.leave(history.exactPlace)
         playback.isPlaying = false
@@ -215,17 +216,16 @@ package struct Player: Sendable {
             guard runner.history?.stepForward() == true else { break }
             if watch.fires(in: world) {
                 findChanges(l10n)
-                return StopFormatter(l10n)
-                    .notice(history.stop(at: condition), after: longSpan(since: time, l10n))
+                return history.stop(at: condition)
             }
             if world.verdict.isStopped { break }
         }
         findChanges(l10n)
-        if world.pace == .manual { return Notice(world.adviceAtManualPace(l10n)[0]) }
+        if world.pace == .manual { throw Notice(world.adviceAtManualPace(l10n)[0]) }
         let missed = l10n.say(
             "notice.notWithin", ["condition": condition, "span": Command.patience])
-        guard world.awaitsManualTimeout else { return .error(missed) }
-        return .error(missed + "; " + l10n.say("manual.notice", ["key": l10n.key(.campaign)]))
+        guard world.awaitsManualTimeout else { throw .error(missed) }
+        throw .error(missed + "; " + l10n.say("manual.notice", ["key": l10n.key(.campaign)]))
     }
 
     /// Runs on to a time that is not before the cursor, and pauses there.

@@ -20,6 +20,24 @@ package struct StopFormatter: Localizing {
                 ?? say("notice.stopped", ["condition": condition]))
     }
 
+    /// The first reason for the stop. Below it are the others, or else what has happened.
+    package func headline(_ stop: ConditionStop, above usual: Headline) -> Headline {
+        let first: String = stop.parts.first.map(headlineText) ?? "\(stop.condition)"
+        let others: String = stop.parts.dropFirst().map(text).joined(separator: "; ")
+        var headline: Headline = usual
+        headline.text = say("stop.headline", ["reason": first])
+        headline.more = others.isEmpty ? usual.text : others
+        return headline
+    }
+
+    /// Where room is short, the old and the new value matter more than the condition.
+    private func headlineText(of part: ConditionStop.Part) -> String {
+        guard l10n.brevity > 0, let change = part.values.first(where: \.hasChanged) else {
+            return text(of: part)
+        }
+        return text(of: change)
+    }
+
     package func reason(_ stop: ConditionStop) -> String {
         stop.parts.isEmpty ? "\(stop.condition)" : stop.parts.map(text).joined(separator: "; ")
     }

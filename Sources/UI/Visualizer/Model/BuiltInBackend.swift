@@ -20,7 +20,15 @@ struct BuiltInBackend: ClusterBackend {
     }
 
     func run(until condition: Condition, in model: inout Model) {
-        model.allowingInterruption { $0.showNotice($0.player.run(until: condition, $0.l10n)) }
+        let start: VirtualTime = model.world.now
+        model.allowingInterruption { model in
+            do throws(Notice) {
+                let stop: ConditionStop = try model.player.run(until: condition, model.l10n)
+                model.show(stop, after: model.player.longSpan(since: start, model.l10n))
+            } catch {
+                model.showNotice(error)
+            }
+        }
     }
 
     func endOfForecast(in world: Simulation, _ l10n: Localizer) -> String? {

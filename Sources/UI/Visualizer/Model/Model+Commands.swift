@@ -141,6 +141,7 @@ extension Model {
         let delivery = OrderedDelivery(line.script, in: world)
         let (oldStop, origin) = (runner.stopCondition, history.moves)
         let selecting = MessageSelectionChange(by: line.script, in: self)
+        var watch: ConditionWatch? = watch(during: line.script)
         guard let outcome = player.run(line, with: commands) else { return }
         moveOn(after: selecting)
         if options.pace != .manual, isClockStoppedAtTip, line.script?.name == "set" {
@@ -167,10 +168,13 @@ extension Model {
             if let detail { extendNotice(with: detail, after: echo) }
         case .advanced(let stop):
             pause()
-            if let stop { showNotice(StopFormatter(l10n).notice(stop)) }
+            if let stop { show(stop) }
         case .newCluster(let plan): restart(typed: plan)
         case .refused(let reason): showNotice(reason, of: echo, isError: true)
         case .failed(let message): showError(message)
+        }
+        if let oldStop, history.moves > origin, watch?.fires(in: world) == true {
+            show(history.stop(at: oldStop, since: origin))
         }
         backend.announce(in: &self)
         synchronize()
@@ -449,7 +453,7 @@ extension Command {
         switch self {
         case .step, .run, .runUntil, .propose, .client, .read, .workload, .campaign, .transfer,
             .timers, .crash, .restart, .freeze, .thaw, .partition, .cut, .isolate, .heal, .rejoin,
-            .beat, .message(_, .deliver):
+            .beat, .message(_, .deliver), .campaigns:
             true
         default: false
         }

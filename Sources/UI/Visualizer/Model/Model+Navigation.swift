@@ -66,7 +66,7 @@ extension Model {
         guard let condition = runner.stopCondition, player.holds(condition) else {
             return world.verdict.isStopped
         }
-        showNotice(player.stop(at: condition, l10n))
+        show(player.stop(at: condition, l10n))
         return true
     }
 
@@ -190,7 +190,9 @@ extension Model {
             return showError(l10n.say("notice.neverBefore", ["condition": condition]))
         }
         jump(toMove: found)
-        showPosition(StopFormatter(l10n).reason(history.stop(at: condition)))
+        let stop: ConditionStop = history.stop(at: condition)
+        show(stop)
+        showPosition(StopFormatter(l10n).reason(stop))
     }
 
     mutating func jump(to mark: Mark) {

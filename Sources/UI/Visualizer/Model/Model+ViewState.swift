@@ -1,3 +1,4 @@
+import Debugger
 import Narrators
 import RaftSim
 import TerminalUI
@@ -30,8 +31,9 @@ extension Model {
     /// The two lines about the present moment.
     /// - Parameter tellsNext: whether they may say who starts the next election.
     func headline(_ l10n: Localizer, tellsNext: Bool = true) -> Headline {
-        HeadlineFormatter(l10n).headline(
+        let usual: Headline = HeadlineFormatter(l10n).headline(
             of: world, history.events, at: player.subject, tellsNext: tellsNext)
+        return watchpointStop.map { StopFormatter(l10n).headline($0, above: usual) } ?? usual
     }
 
     /// The headline on the screen, which is one short sentence while the cluster moves.
