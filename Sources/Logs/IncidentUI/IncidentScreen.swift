@@ -120,7 +120,8 @@ package struct IncidentScreen: Localizing {
         case .pageUp: -10
         case .end, .character("G"): 1 << 30
         case .home, .character("g"): -(1 << 30)
-        case .mouse(let event) where event.kind != .click: event.kind == .wheelUp ? -1 : 1
+        case .mouse(let event) where event.kind == .wheelUp: -1
+        case .mouse(let event) where event.kind == .wheelDown: 1
         default: nil
         }
     }

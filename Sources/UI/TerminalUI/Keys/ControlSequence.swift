@@ -173,6 +173,7 @@ struct ControlSequence {
         // Shift, alt and ctrl are 4, 8 and 16; 32 is a move.
         return switch button & ~0b1_1100 {
         case 0: .mouse(MouseEvent(.click, at: point))
+        case 2: .mouse(MouseEvent(.rightClick, at: point))
         case 64: .mouse(MouseEvent(.wheelUp, at: point))
         case 65: .mouse(MouseEvent(.wheelDown, at: point))
         default: nil

@@ -6,6 +6,10 @@ import TerminalUI
 struct ActionMenu: View, ModelLocalizing {
     @Shared var model: Model
     let selected: Int
+    var sparesPicture = false
+
+    /// The frame, and the items of a message in two columns.
+    private static let fewestRows = 5
 
     /// Where the items are. They fill the first column and then the second.
     struct Grid {
@@ -31,9 +35,10 @@ struct ActionMenu: View, ModelLocalizing {
         let body = rect.dropLast(rows: 1)
         let subject = RootView(model).menuSubject.map { $0.y - body.y } ?? 0
         let (above, below) = (body.prefix(rows: subject), body.dropFirst(rows: subject + 1))
-        let isBelow = below.height >= height || below.height >= above.height
+        let isBelow = sparesPicture || below.height >= height || below.height >= above.height
         let side = isBelow ? below : above
-        let room = side.height < height && body.height >= height ? body : side
+        var room = side.height < height && body.height >= height ? body : side
+        if sparesPicture { room = roomBelowPicture(in: body) }
         let size = Size(width: min(rect.width, 56 * columns), height: min(room.height, height))
         let box = Rect(
             x: rect.x + (rect.width - size.width) / 2,
@@ -41,6 +46,11 @@ struct ActionMenu: View, ModelLocalizing {
         let visible = min(count, max(0, size.height - 2) * columns)
         let first = max(0, min(selected - visible / 2, count - visible))
         return Grid(box: box, columns: columns, shown: first..<first + visible)
+    }
+
+    private func roomBelowPicture(in body: Rect) -> Rect {
+        let free: Int = model.layout?.table.map { body.below($0).height } ?? body.height
+        return body.suffix(rows: max(free, Self.fewestRows))
     }
 
     private func keys(of item: MenuItem) -> String {

@@ -10,8 +10,15 @@ struct MenuOverlay: KeyedOverlay {
 
     private var selected = 0
     private let wasPlaying: Bool
+    private var sparesPicture = false
 
     init(in model: Model) { wasPlaying = model.playback.isPlaying }
+
+    /// A menu for the mouse, which scrolls rather than cover the picture.
+    init(belowPictureIn model: Model) {
+        self.init(in: model)
+        sparesPicture = true
+    }
 
     var effectsOfOpening: [Effect] { [.setPlaying(false)] }
     var effectsOfClosing: [Effect] { [.setPlaying(wasPlaying)] }
@@ -43,6 +50,7 @@ struct MenuOverlay: KeyedOverlay {
 
     /// A click chooses an item, or closes the menu if it misses.
     mutating func handle(mouse event: MouseEvent, in model: Model) -> [Effect]? {
+        if event.kind == .rightClick { return [.close, .resend(.mouse(event))] }
         guard event.kind == .click else { return scroll(by: event, in: model) }
         let grid = grid(in: model)
         let index = grid.shown.first { grid.rect(of: $0).contains(event.point) }
@@ -50,13 +58,17 @@ struct MenuOverlay: KeyedOverlay {
     }
 
     func render(_ model: Model, in screen: Rect, on buffer: inout ScreenBuffer) {
-        ActionMenu(model: model, selected: selected).render(in: screen, on: &buffer)
+        menu(in: model).render(in: screen, on: &buffer)
     }
 
     func spoken(in app: inout LinearApp) -> [String] { app.offerActions() }
 
+    private func menu(in model: Model) -> ActionMenu {
+        ActionMenu(model: model, selected: selected, sparesPicture: sparesPicture)
+    }
+
     private func grid(in model: Model) -> ActionMenu.Grid {
-        ActionMenu(model: model, selected: selected).grid(in: Rect(model.size))
+        menu(in: model).grid(in: Rect(model.size))
     }
 
     private func choose(_ item: MenuItem) -> [Effect] {

@@ -45,6 +45,7 @@ struct PanesMode: Mode {
 
     func handle(mouse event: MouseEvent, in model: Model) -> [Effect]? {
         let target = RootView(model).target(at: event.point)
+        if event.kind == .rightClick { return openMenu(for: target, in: model) }
         let pane = model.layout?.slot(at: event.point)?.pane
         guard let rows = event.scrolledRows else {
             // A click on a wire also opens the message; in the Messages pane, it only selects.
@@ -60,6 +61,26 @@ struct PanesMode: Mode {
         }
         // The wheel scrolls the pane under the pointer; the focus stays where it is.
         return pane.map { [.scroll($0, by: rows)] }
+    }
+
+    /// Selects the node or the message under the pointer, and opens its menu.
+    private func openMenu(for target: PointerTarget?, in model: Model) -> [Effect] {
+        guard case .cluster(let subject)? = target else { return [] }
+        var chosen: Model = model
+        switch subject {
+        case .message(let number):
+            guard model.world.network.flight(number) != nil else {
+                return [
+                    .show(.error(model.l10n.say("disabled.messageIsGone", ["message": number])))
+                ]
+            }
+            chosen.selection.show(side: .messages)
+            chosen.selection.message = number
+        case .node(let node), .entry(let node, _), .ballot(let node, _):
+            chosen.selectedNode = node
+            if chosen.messageInFocus != nil { chosen.selection.show(side: nil) }
+        }
+        return [.setSelection(chosen.selection), .open(MenuOverlay(belowPictureIn: model))]
     }
 
     // MARK: Hints
@@ -132,7 +153,7 @@ extension MouseEvent {
         switch kind {
         case .wheelUp: -1
         case .wheelDown: 1
-        case .click: nil
+        case .click, .rightClick: nil
         }
     }
 }

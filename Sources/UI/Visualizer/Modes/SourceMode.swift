@@ -13,7 +13,7 @@ struct SourceMode: Mode {
         return switch event.kind {
         case .wheelUp: [.trigger(.up)]
         case .wheelDown: [.trigger(.down)]
-        case .click: []
+        case .click, .rightClick: []
         }
     }
 

@@ -32,11 +32,19 @@ struct MessageOverlay: Overlay {
     }
 
     func hints(in model: Model) -> Hints? {
+        let l10n: Localizer = model.l10n
         let labels: [Action: String] = [
-            .back: model.l10n.say("status.close"),
-            .inspectMessage: model.l10n.say("status.nextInFlight"),
+            .back: l10n.say("status.close"),
+            .deliver: l10n.say("status.deliver", ["value": page.number]),
+            .fault: l10n.say("status.dropAny"),
+            .duplicate: ActionFormatter(l10n).hint(.duplicate),
+            .menu: ActionFormatter(l10n).hint(.menu),
+            .inspectMessage: l10n.say("status.nextInFlight"),
         ]
-        return .actions([.back, .inspectMessage], labels: labels)
+        let isInFlight: Bool = model.world.network.flight(page.number) != nil
+        guard isInFlight else { return .actions([.back, .inspectMessage], labels: labels) }
+        return .actions(
+            [.back, .deliver, .fault, .duplicate, .inspectMessage, .menu], labels: labels)
     }
 
     func render(_ model: Model, in screen: Rect, on buffer: inout ScreenBuffer) {

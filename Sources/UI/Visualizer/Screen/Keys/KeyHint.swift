@@ -12,7 +12,7 @@ struct KeyHint {
     private let isEnabled: Bool
 
     /// - Parameters:
-    ///   - label: for an action that doesn't have its usual meaning.
+    ///   - label: for an action that doesn't have its usual meaning, or its usual limits.
     ///   - namesNode: whether there is room to say which node the action applies to.
     /// - Returns: nil if the action has no key, or never applies to this kind of cluster.
     init?(_ action: Action, label: String? = nil, namesNode: Bool = true, in model: Model) {
@@ -24,7 +24,7 @@ struct KeyHint {
         self.init(
             .action(action), key: binding.name, label: label ?? labels.label(for: action),
             reserving: label == nil ? labels.reservedWidth(for: action) : 0,
-            isEnabled: action.disabledReason(in: model) == nil)
+            isEnabled: label != nil || action.disabledReason(in: model) == nil)
     }
 
     private init(
