@@ -125,10 +125,15 @@ struct FuzzRun {
         if let workload = fuzzCase.workload { apply(.workload(workload)) }
         advance(random.next(in: 100...500))
         while !isOver, clock < end {
-            if fuzzCase.setup.options.timeouts == .manual { timeOutByHand() }
+            if fuzzCase.setup.options.timeouts == .manual {
+                timeOutByHand()
+                if random.chance(partsPerMillion: 50_000) { chooseMessages() }
+            }
             inject(random.pick(fuzzCase.faults))
             advance(random.pick([0, 1, 3, 10, 30, 80, 200]) * fuzzCase.pauseFactor)
         }
+        // This comes last, so that the recorded seeds still find what they found.
+        if fuzzCase.bugs.isEmpty { chooseMessages() }
     }
 
     /// Acts like a user of manual timeouts: usually lets a waiting timer fire, and now and then
