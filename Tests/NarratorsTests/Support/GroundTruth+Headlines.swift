@@ -124,6 +124,7 @@ extension GroundTruth {
         case .nobodyElectable: return nobodyIsElectable
         case .leaderless: return !hasLeader
         case .manualTimeouts: return !hasLeader && world.options.timeouts == .manual
+        case .manualSettings: return world.pace == .manual
         case .manualPace: return !hasLeader && world.pace == .manual
         case .nextTimeout(let first): return !hasLeader && NodeSet(first) == firstTimers
         }
@@ -194,7 +195,7 @@ extension GroundTruth {
             case .nothing: true
             case .noMajority: !hasMajority(id)
             case .ownWrite: !hasOnDisk(id, first.position)
-            case .replies(let senders):
+            case .replies(let senders), .waitingReplies(let senders):
                 senders.allSatisfy { sender in
                     isInFlight(.appendResponse, from: sender, to: id) { $0.index >= first.index }
                 }

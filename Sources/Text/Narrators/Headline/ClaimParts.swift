@@ -105,6 +105,8 @@ package struct UncommittedEntries: Sendable {
     package enum Next: Sendable {
         case ownWrite, nothing, noMajority
         case replies(from: NodeSet)
+        /// The same at the manual pace, where they may never arrive.
+        case waitingReplies(from: NodeSet)
         case writes(at: NodeSet)
         case appends(to: NodeSet)
     }
@@ -175,7 +177,7 @@ package struct UncommittedEntries: Sendable {
         }
         return switch next {
         case .ownWrite, .appends, .writes: .sent
-        case .nothing, .noMajority, .replies: nil
+        case .nothing, .noMajority, .replies, .waitingReplies: nil
         }
     }
 
@@ -196,7 +198,9 @@ package struct UncommittedEntries: Sendable {
             .intersection(missing)
         let obtainable = known.union(replies).union(world.reachable(from: leader)).union([leader])
         guard quorum.isReached(by: obtainable) else { return .noMajority }
-        if !replies.isEmpty { return .replies(from: replies) }
+        if !replies.isEmpty {
+            return world.pace == .manual ? .waitingReplies(from: replies) : .replies(from: replies)
+        }
         // A later leader may send the same entry, but the reply to that goes to the later leader.
         let own = world.network.flights.map(\.message).filter {
             $0.term == term && $0.carries(entry)

@@ -74,6 +74,8 @@ package enum HeadlineClaim: Sendable {
     case manualTimeouts
     /// There is no leader, and the timers stand still.
     case manualPace
+    /// The settings have just changed, and the pace is manual.
+    case manualSettings
 
     /// When a campaign has started. A pre-candidate that starts again asks about the same term.
     package enum Start: Sendable { case now, again, earlier }
@@ -132,7 +134,9 @@ package enum HeadlineClaim: Sendable {
         about subject: Event, _ world: Simulation, _ access: SimulatorAccess,
         _ events: Window<Event>
     ) {
-        if let write = WriteClaim(subject, in: world, access) {
+        if subject.kind == .order(.optionsChanged), world.pace == .manual {
+            self = .manualSettings
+        } else if let write = WriteClaim(subject, in: world, access) {
             self = .write(write)
         } else if let requests = Self.queuedRequests(sentWith: subject, in: world) {
             self = .requests(requests)

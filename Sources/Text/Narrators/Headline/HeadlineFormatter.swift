@@ -221,6 +221,8 @@ package struct HeadlineFormatter: Localizing {
         case .leaderless:
             return Headline(text: say("live.nobodyLeads"), more: say("headline.nobodyLeadsMore"))
         case .manualTimeouts: return askingForElection(say("manual.headline"))
+        case .manualSettings:
+            return Headline(text: say("pace.isManual"), more: say("pace.isManualMore"))
         case .manualPace: return askingForElection(say("pace.headline"))
         case .nextTimeout: return Headline(text: say("why.nobodyLeadsAndNo"))
         case .nobodyElectable: return Headline(text: say("why.nobodyCanEverWin"))
@@ -514,6 +516,8 @@ package struct HeadlineFormatter: Localizing {
         case .ownWrite: say("headline.isWritten", ["node": leader])
         case .replies(let nodes):
             say("headline.moreComing", count: nodes.count, ["nodes": l10n.names(nodes, most: 3)])
+        case .waitingReplies(let nodes):
+            say("pace.repliesWait", count: nodes.count, ["nodes": l10n.names(nodes, most: 3)])
         case .writes(let nodes):
             say(
                 "headline.isBeingWritten", count: nodes.count,

@@ -220,7 +220,9 @@ package struct ElectionOutlook {
         guard world.runningNodes.contains(id) else { return .barred(state.isUp ? .frozen : .down) }
         if state.role == .leader { return .barred(.deposed(state.term ?? 0)) }
         if let refusal = raft(of: id)?.campaignRefusal { return .cannotCampaign(refusal) }
-        let trial: ElectionTrial? = world.access.map { ElectionTrial(of: id, in: world, $0) }
+        // At the manual pace, the user's choices decide an election, so there is nothing to replay.
+        let access: SimulatorAccess? = world.pace == .auto ? world.access : nil
+        let trial: ElectionTrial? = access.map { ElectionTrial(of: id, in: world, $0) }
         if case .wins = trial?.outcome { return .winsReplay }
         let obstacles = obstaclesInNextTerm(to: id).filter {
             trial?.voters.contains($0.voter) != true
