@@ -10,6 +10,10 @@ package struct Headline: Hashable, Sendable {
     package var isViolation = false
 }
 
+extension Headline {
+    package init(_ text: String, more: String) { self.init(text: text, more: more) }
+}
+
 /// Turns a `HeadlineClaim` into text.
 package struct HeadlineFormatter: Localizing {
     package let l10n: Localizer

@@ -21,13 +21,11 @@ package struct StopFormatter: Localizing {
     }
 
     /// The first reason for the stop. Below it are the others, or else what has happened.
-    package func headline(_ stop: ConditionStop, above usual: Headline) -> Headline {
+    package func headline(_ stop: ConditionStop, news: String) -> Headline {
         let first: String = stop.parts.first.map(headlineText) ?? "\(stop.condition)"
         let others: String = stop.parts.dropFirst().map(text).joined(separator: "; ")
-        var headline: Headline = usual
-        headline.text = say("stop.headline", ["reason": first])
-        headline.more = others.isEmpty ? usual.text : others
-        return headline
+        return Headline(
+            say("stop.headline", ["reason": first]), more: others.isEmpty ? news : others)
     }
 
     /// Where room is short, the old and the new value matter more than the condition.

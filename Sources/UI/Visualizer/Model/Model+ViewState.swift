@@ -33,7 +33,10 @@ extension Model {
     func headline(_ l10n: Localizer, tellsNext: Bool = true) -> Headline {
         let usual: Headline = HeadlineFormatter(l10n).headline(
             of: world, history.events, at: player.subject, tellsNext: tellsNext)
-        return watchpointStop.map { StopFormatter(l10n).headline($0, above: usual) } ?? usual
+        guard let stop = watchpointStop else { return usual }
+        // Older news would pass for the cause of the stop.
+        let news: String = headlineSubject == .thisStep ? usual.text : ""
+        return StopFormatter(l10n).headline(stop, news: news)
     }
 
     /// The headline on the screen, which is one short sentence while the cluster moves.
