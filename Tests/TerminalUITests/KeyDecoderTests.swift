@@ -35,6 +35,7 @@ struct KeyDecoderTests {
             ("\u{1B}[57423u", .home),
             ("\u{1B}[<0;241;2M", .mouse(MouseEvent(.click, at: Point(x: 240, y: 1)))),
             ("\u{1B}[<65;1;1M", .mouse(MouseEvent(.wheelDown, at: Point(x: 0, y: 0)))),
+            ("\u{1B}[<2;3;4M", .mouse(MouseEvent(.rightClick, at: Point(x: 2, y: 3)))),
             ("\u{1B}[M !!", .mouse(MouseEvent(.click, at: Point(x: 0, y: 0)))),
             ("\u{1B}[?997;1n", .background(.dark)),
         ])

@@ -219,6 +219,7 @@ struct LanguageSamples {
         case .detail: .detail(pick(Detail.allCases))
         case .words: .words(pick(Wording.allCases))
         case .timeouts: .timeouts(pick(TimeoutMode.allCases))
+        case .pace: .pace(pick([Pace.auto, .manual]))
         }
     }
 

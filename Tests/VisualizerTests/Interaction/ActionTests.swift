@@ -121,7 +121,7 @@ struct ActionTests {
                     width: 10 + random.next(below: 211), height: 3 + random.next(below: 68))
                 keys.append(.resize(size))
             case 1:
-                let kinds: [MouseEvent.Kind] = [.click, .wheelUp, .wheelDown]
+                let kinds: [MouseEvent.Kind] = [.click, .rightClick, .wheelUp, .wheelDown]
                 let point = Point(
                     x: random.next(below: size.width + 2), y: random.next(below: size.height + 2))
                 keys.append(.mouse(MouseEvent(kinds[random.next(below: 3)], at: point)))

@@ -1,0 +1,205 @@
+import ModelSupport
+import Narrators
+import RaftSim
+import TerminalUI
+import Testing
+
+@testable import Visualizer
+
+@Suite("Choosing each message by hand")
+struct ChoosingTests {
+    /// Three nodes that n1 leads, with nothing in flight, after some keys.
+    private func cluster(_ keys: String, options: String = "") -> Model {
+        var model = modelAfter(
+            "set ordered=on \(options)\ncampaign n1\nrun 140ms", nodes: 3, seed: 7,
+            size: Size(width: 80, height: 24), layout: .rows)
+        model.clearNotice()
+        press(keys, on: &model)
+        return model
+    }
+
+    private func headline(_ model: Model) -> [String] {
+        let headline: Headline = model.shownHeadline(model.l10n)
+        return [headline.text, headline.more]
+    }
+
+    /// Delivers the newest waiting message from one node to another, or the oldest.
+    private func deliver(_ from: Int, _ to: Int, oldest: Bool = false, on model: inout Model) throws
+    {
+        let flights: [Flight] = model.world.network.flights.filter {
+            $0.message.from == NodeID(from) && $0.message.to == NodeID(to)
+        }
+        let number: Int = try #require(oldest ? flights.first : flights.last).number
+        press(":deliver m\(number)\n", on: &model)
+    }
+
+    // MARK: The pace
+
+    @Test("the menu switches the pace and back, and the screen says so")
+    func menu() {
+        var model = cluster("a0")
+        #expect(headline(model)[0] == "The pace is manual")
+        #expect(screen(of: model).text.contains("manual pace"))
+        press("^a0", on: &model)
+        #expect(model.world.pace == .auto)
+        #expect(!screen(of: model).text.contains("manual pace"))
+    }
+
+    @Test(
+        "stepping and playing do nothing, and name the key that does", arguments: ["s", " ", "."])
+    func nothingHappens(key: String) {
+        for (keys, advice) in [("", "^ "), ("^", "D "), ("1x", "e ")] {
+            var model = cluster("a0" + keys)
+            let place: ExactPlace = model.history.exactPlace
+            press(key, on: &model)
+            model.elapse(microseconds: 1_000_000)
+            #expect(model.history.exactPlace == place)
+            #expect(!model.playback.isPlaying)
+            #expect(model.input.notice?.text.contains("press \(advice)") == true)
+        }
+    }
+
+    @Test("why not promises no election, and rules out none")
+    func whyNot() throws {
+        let page: String = try #require(cluster("a01x⎋W").input.page).lines.joined(separator: " ")
+        #expect(page.contains("let a majority vote for n2 and n3"))
+        #expect(page.contains("no timer runs"))
+    }
+
+    // MARK: The selection
+
+    @Test("the selection moves on after a delivery, a drop and a duplication")
+    func movingOn() throws {
+        var model = cluster("a0^^")
+        let numbers: [Int] = model.world.network.numbersInFlight
+        #expect(model.messageInFocus == numbers[0])
+        press("D", on: &model)
+        #expect(model.messageInFocus == numbers[1])
+        press("x", on: &model)
+        #expect(model.messageInFocus == numbers[2])
+        press("+", on: &model)
+        let copy: Int = try #require(model.messageInFocus)
+        #expect(model.world.network.flight(copy)?.original == numbers[2])
+        press("D", on: &model)
+        #expect(model.messageInFocus == numbers[2])
+    }
+
+    @Test("a digit selects a node instead, and esc deselects")
+    func node() {
+        var model = cluster("a0^2x")
+        #expect(!model.world.nodes[1].isUp)
+        #expect(model.world.network.inFlightCount == 2)
+        press("⎋x", on: &model)
+        #expect(model.world.network.inFlightCount == 1)
+        press("⎋x", on: &model)
+        #expect(!model.world.nodes[0].isUp)
+    }
+
+    @Test("dropping more messages than there are crashes nobody")
+    func emptyList() {
+        #expect(cluster("a0^xxxx").world.nodes.allSatisfy { $0.isUp })
+    }
+
+    @Test("an election leads back to the messages, and so does closing Why")
+    func returning() {
+        var model = cluster("a02eDw⎋D")
+        #expect(model.world.state(of: NodeID(3)).vote == NodeID(2))
+        press("⎋D", on: &model)
+        #expect(model.messageInFocus != nil)
+    }
+
+    // MARK: The headline
+
+    @Test("a duplicate reply is called one, also by Why, and whichever copy arrives first")
+    func duplicateReply() {
+        var model = cluster("a0p\nDj+D")
+        #expect(headline(model)[0] == "n1 commits entry 2")
+        press("D", on: &model)
+        let text = "n1 learns nothing from n2's duplicate AppendEntries reply"
+        #expect(headline(model) == [text, "n2's matchIndex is already 2"])
+        press("w", on: &model)
+        #expect(screen(of: model).text.ranges(of: text).count == 2)
+    }
+
+    @Test("a duplicate vote is not counted")
+    func duplicateVote() {
+        var model = modelAfter("set pace=manual", size: Size(width: 80, height: 24), layout: .rows)
+        press("1eD⇟+DD", on: &model)
+        #expect(headline(model)[0] == "n1 does not count n2's duplicate RequestVote reply")
+    }
+
+    @Test("a late rejection is ignored")
+    func lateRejection() throws {
+        var model = cluster("a0p\np\njjD")
+        #expect(headline(model)[0] == "n2 rejects AppendEntries: it has no entry 2")
+        try deliver(1, 2, on: &model)
+        try deliver(2, 1, on: &model)
+        try deliver(2, 1, on: &model)
+        let reason = "n2 rejected prevLogIndex 2, but its matchIndex is already 2"
+        #expect(headline(model) == ["n1 ignores n2's late rejection", reason])
+    }
+
+    @Test("a vote that arrives after the victory comes too late")
+    func lateVote() throws {
+        var model = cluster("a02eDDD")
+        try deliver(3, 2, on: &model)
+        let reason = "the reply comes too late: n2 is no longer a candidate"
+        #expect(headline(model) == ["n2 ignores n3's RequestVote reply", reason])
+    }
+
+    @Test("the deciding vote of a split vote says that nobody wins")
+    func splitVote() {
+        var model = modelAfter("campaign n1", nodes: 4, size: Size(width: 80, height: 24))
+        press("a10:campaign n4\nD⇟kD", on: &model)
+        let reason = "it had not voted in this term, and now nobody can win term 1"
+        #expect(headline(model) == ["n3 votes for n4 in term 1", reason])
+        press(String(repeating: "D", count: 12), on: &model)
+        #expect(model.world.network.inFlightCount == 0)
+        #expect(model.world.leaders.isEmpty)
+    }
+
+    @Test("at the usual pace too, a held message of an old term is called stale")
+    func staleTerm() throws {
+        var model = cluster("p\n:run 3ms\n", options: "timeouts=manual")
+        let held: Int = try #require(model.world.network.flights.last).number
+        press(":set ordered=off\n:hold m\(held)\n2e:run 100ms\n2e:run 90ms\n", on: &model)
+        press(" :deliver m\(held)\n", on: &model)
+        #expect(!model.playback.isPlaying)
+        #expect(headline(model)[1].hasPrefix("the message is stale: it is from term 1"))
+    }
+
+    @Test("a replay stops at each delivery, and says the same")
+    func replay() {
+        var model = cluster("a0^")
+        var told: [[String]] = []
+        for _ in 0..<4 {
+            press("D", on: &model)
+            told.append(headline(model))
+        }
+        press(":back 4\n", on: &model)
+        for expected in told {
+            press("s", on: &model)
+            #expect(headline(model) == expected)
+        }
+    }
+
+    // MARK: The mouse
+
+    @Test("a right-click opens the menu of a node or a message below the picture")
+    func rightClick() throws {
+        for (label, title) in [("n2 follower", "Actions on n2"), ("x=1 ►", "Actions on m")] {
+            var model = cluster("p\n:run 3ms\n")
+            model.handle(
+                .mouse(MouseEvent(.rightClick, at: try #require(point(of: label, in: model)))))
+            let menu: Point = try #require(point(of: title, in: model))
+            #expect(try menu.y >= #require(model.layout?.table).maxY)
+        }
+    }
+
+    @Test("the inspector shows the keys for its message while that is in flight")
+    func inspector() {
+        let keys = "x drop  + duplicate"
+        #expect(screen(of: cluster("p\n:run 3ms\nI")).text.contains(keys))
+        #expect(!screen(of: cluster(":inspect m1\n")).text.contains(keys))
+    }
+}
