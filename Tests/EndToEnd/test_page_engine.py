@@ -119,6 +119,32 @@ def test_engine_matches_the_program(program, engine, number, file):
         compare_headline(program, engine, variant=number)
 
 
+def test_a_recording_that_switches_the_pace_replays(program, engine):
+    script = """raftarium 1
+cluster nodes=3 seed=7 ordered=on
+run 400ms
+set pace=manual
+propose leader put x 1
+deliver m25
+duplicate m27
+deliver m27
+deliver m28
+say "The reply has arrived twice."
+wait
+set pace=auto
+run 50ms
+say "The rest arrive by themselves."
+wait
+"""
+    assert compare_events(program, engine, script) > 0
+    data = page_data(program, "-", input=script)
+    headlines = []
+    for stop in sorted(data["live"]["digests"], key=int):
+        assert engine.call("follow", data, stop), f"the state differs at stop {stop}"
+        headlines.append(engine.ask("look")["headline"])
+    assert "n2 learns nothing from n1's duplicate AppendEntries reply" in headlines
+
+
 def test_comparisons_are_not_vacuous(program, engine):
     assert len(SCRIPTS) > 100
     script = program.output("scenarios", "--text", "an-election")

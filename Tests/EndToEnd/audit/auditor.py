@@ -5,6 +5,7 @@ from collections.abc import Iterable, Iterator
 from pathlib import Path
 
 from . import commentary, pictures, repetition, small_frames
+from .by_hand import choose_messages
 from .catalog import Catalog
 from .closeup import look_closely
 from .episodes import play
@@ -48,6 +49,7 @@ def audit(executable: Path, seeds: Iterable[int]) -> Report:
 def _sessions(program: Program, seed: int) -> Iterator[Session]:
     yield play(program, seed)
     yield walk_through(program, seed)
+    yield choose_messages(program, seed)
     if seed % SEEDS_PER_CLOSEUP == 0:
         yield look_closely(program, seed)
     if seed % SEEDS_PER_MANUAL_SESSION == 0:

@@ -165,6 +165,12 @@ class Truth:
         settings = [moment.command for moment in moments if "timeouts=" in moment.command]
         return bool(settings) and "timeouts=manual" in settings[-1]
 
+    @cached_property
+    def has_manual_pace(self) -> bool:
+        moments = self.history.session.moments[: self.now.number + 1]
+        settings = [moment.command for moment in moments if "pace=" in moment.command]
+        return bool(settings) and "pace=manual" in settings[-1]
+
     @property
     def first_to_time_out(self) -> set[int]:
         earliest = min(self.expiries.values())

@@ -12,6 +12,7 @@ from . import (  # noqa: F401
     commitment,
     compaction,
     data,
+    deliveries,
     elections,
     endings,
     entries,

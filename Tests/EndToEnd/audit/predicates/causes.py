@@ -89,9 +89,10 @@ def cause_comes_first(s: Sentence, truth: Truth) -> bool:
 @claim("why.becauseOfSentBy")
 def message_was_sent_by(s: Sentence, truth: Truth) -> bool:
     kinds = ("sent", "chunkSent", "replySent")
-    return any(
-        truth.history.through(s.line.step, kind, m=s["number"], node=s["from"]) for kind in kinds
-    )
+    number = s["number"]
+    while copies := truth.history.events("duplicated", copy=number):
+        number = copies[0]["m"]
+    return any(truth.history.through(s.line.step, kind, m=number, node=s["from"]) for kind in kinds)
 
 
 @claim("why.becauseNothingHasSet")

@@ -92,7 +92,7 @@ def entry_is_in_flight(s: Sentence, truth: Truth) -> bool:
     return s.ids("nodes") <= receivers
 
 
-@claim("headline.moreComing")
+@claim("headline.moreComing", "pace.repliesWait")
 def acknowledgments_are_in_flight(s: Sentence, truth: Truth) -> bool:
     replies = truth.now.in_flight(type="MsgAppResp", reject=False)
     return s.ids("nodes") <= {reply["from"] for reply in replies}

@@ -40,7 +40,7 @@ def ticks_are_waiting(s: Sentence, truth: Truth) -> bool:
     "linear.toItsElectionTimeout",
 )
 def timers_start_elections(s: Sentence, truth: Truth) -> bool:
-    return not truth.has_manual_timeouts
+    return not truth.has_manual_timeouts and not truth.has_manual_pace
 
 
 @claim("manual.headline", "manual.why", "manual.linearStatus")
