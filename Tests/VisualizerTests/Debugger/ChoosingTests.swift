@@ -196,6 +196,17 @@ struct ChoosingTests {
         }
     }
 
+    @Test("on the ring, the menu stands beside the discs")
+    func rightClickOnRing() throws {
+        var model = cluster("")
+        model.preferences.hasTints = true
+        press("Z", on: &model)
+        let ring: Rect = try #require(model.layout?.ring).ring
+        let log: Point = try #require(point(of: "n2 follower", in: model))
+        model.handle(.mouse(MouseEvent(.rightClick, at: log)))
+        #expect(try #require(point(of: "Actions on n2", in: model)).x >= ring.maxX)
+    }
+
     @Test("the inspector shows the keys for its message while that is in flight")
     func inspector() {
         let keys = "x drop  + duplicate"

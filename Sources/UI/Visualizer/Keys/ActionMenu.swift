@@ -29,7 +29,12 @@ struct ActionMenu: View, ModelLocalizing {
 
     /// Places the menu below its subject, or above it if it fits better there, or over it if it
     /// fits only then. Scrolls it so that the selected item is visible.
-    func grid(in rect: Rect) -> Grid {
+    func grid(in screen: Rect) -> Grid {
+        var rect: Rect = screen
+        if let ring = ringToSpare {
+            rect = screen.dropFirst(columns: ring.maxX - screen.x)
+                .dropFirst(rows: ring.y - screen.y)
+        }
         let (count, columns) = (model.menu.count, rect.width >= 76 ? 2 : 1)
         let height = (count + columns - 1) / columns + 2
         let body = rect.dropLast(rows: 1)
@@ -38,7 +43,7 @@ struct ActionMenu: View, ModelLocalizing {
         let isBelow = sparesPicture || below.height >= height || below.height >= above.height
         let side = isBelow ? below : above
         var room = side.height < height && body.height >= height ? body : side
-        if sparesPicture { room = roomBelowPicture(in: body) }
+        if sparesPicture { room = ringToSpare == nil ? roomBelowRows(in: body) : body }
         let size = Size(width: min(rect.width, 56 * columns), height: min(room.height, height))
         let box = Rect(
             x: rect.x + (rect.width - size.width) / 2,
@@ -48,7 +53,10 @@ struct ActionMenu: View, ModelLocalizing {
         return Grid(box: box, columns: columns, shown: first..<first + visible)
     }
 
-    private func roomBelowPicture(in body: Rect) -> Rect {
+    /// A ring is as high as the screen, so the menu stands beside it.
+    private var ringToSpare: Rect? { sparesPicture ? model.layout?.ring?.ring : nil }
+
+    private func roomBelowRows(in body: Rect) -> Rect {
         let free: Int = model.layout?.table.map { body.below($0).height } ?? body.height
         return body.suffix(rows: max(free, Self.fewestRows))
     }

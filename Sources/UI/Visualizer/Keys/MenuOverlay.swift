@@ -15,7 +15,7 @@ struct MenuOverlay: KeyedOverlay {
     init(in model: Model) { wasPlaying = model.playback.isPlaying }
 
     /// A menu for the mouse, which scrolls rather than cover the picture.
-    init(belowPictureIn model: Model) {
+    init(sparingPictureIn model: Model) {
         self.init(in: model)
         sparesPicture = true
     }

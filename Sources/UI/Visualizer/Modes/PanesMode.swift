@@ -80,7 +80,7 @@ struct PanesMode: Mode {
             chosen.selectedNode = node
             if chosen.messageInFocus != nil { chosen.selection.show(side: nil) }
         }
-        return [.setSelection(chosen.selection), .open(MenuOverlay(belowPictureIn: model))]
+        return [.setSelection(chosen.selection), .open(MenuOverlay(sparingPictureIn: model))]
     }
 
     // MARK: Hints
