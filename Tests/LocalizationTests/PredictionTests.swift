@@ -20,7 +20,7 @@ struct PredictionTests {
             "ballot.cannotWin", "tally.cannotWin", "ballot.nobodyCanWin", "tally.hopeless",
             "event.termLost", "event.termLostAlike", "playback.splitVote", "playback.termLost",
             "headline.competeInVain", "why.someCanWin", "why.noneCanGetVotes",
-            "why.candidateCannotWin",
+            "why.candidateCannotWin", "received.votesInVain",
         ],
         "the election restriction, if nodesFollowRules": ["why.cannotWin", "why.nobodyCanEverWin"],
         "Figure 8 shows that it is possible": [

@@ -35,6 +35,7 @@ struct HardCodedTextTests {
         ("raftarium/IO/OutputFile.swift", "", "how the export formats begin"),
         ("AttachReports/AttachReportFormatter.swift", "fatal error", "how Go's stack traces begin"),
         ("raftarium/Commands/Attach/AttachTarget.swift", "exec env", "a shell command"),
+        ("raftarium/Commands/Export/SessionExport.swift", "printf", "a shell command"),
         ("RaftCore/Raft.swift", "", "the whole state, for those who read a trap"),
         ("RaftWorld/Events/Event.swift", "", "codes of refusals that other programs compare"),
         ("RaftTrials/Fuzzing/ScriptFuzzer+Mutations.swift", "", "scripts to be mutated"),

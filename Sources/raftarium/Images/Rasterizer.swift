@@ -20,7 +20,7 @@ struct Rasterizer {
 
     private func path(of name: String) -> String { "\(folder.path)/\(name)" }
 
-    /// A tool runs in the folder, because ffmpeg reads a colon or a percent sign in a path as syntax.
+    /// A tool runs in the folder, because ffmpeg reads ":" and "%" in a path as syntax.
     func run(_ tool: ImageTool, _ arguments: [String]) throws(ImageTool.Failure) {
         try tool.run(arguments, in: URL(fileURLWithPath: folder.path).path)
     }

@@ -38,6 +38,15 @@ def _watch(player: Player, id: int, steps: int) -> None:
         player.do("step 1 event", may_fail=True)
 
 
+def reject_an_earlier_request(player: Player) -> None:
+    """n2 rejects n1's request for term 1 when both are candidates in term 2."""
+    _do(player, "cluster nodes=3 seed=1 rules=tinykv", "set pace=manual", "run 1s")
+    player.glance(1)
+    _do(player, "campaign n1", "campaign n2", "campaign n2", "campaign n1", "deliver m1")
+    player.do(f"deliver m{player.now.messages[-1]['m']}")
+    player.glance(1)
+
+
 def align_the_timers(player: Player) -> None:
     _do(player, "cluster nodes=3 seed=1", "timers align", "run 120ms")
     player.glance(1)
@@ -460,6 +469,9 @@ SCENES = {
     },
     stop_the_followers: {"disk.isFull", "disk.impliedCommit", "rows.waiting"},
     compact_one_entry: {"store.entryDeleted"},
+    reject_an_earlier_request: {
+        *("pace.headline", "received.countsRejection", "received.answersEarlierTerm"),
+    },
     align_the_timers: {"why.nobodyLeadsTimersTie"},
     overwrite_a_key: {"disk.inMemory", "grid.keys", "disk.differs"},
     count_in_a_partition: {

@@ -378,11 +378,11 @@ struct WhatIfTests {
         #expect(read.runner.history?.branch.name == "take-2")
     }
 
-    @Test("the list says that later actions are left out")
+    @Test("the list has later actions too")
     func laterActions() {
         var model = recorded(Self.lostElection)
         press("gg=", on: &model)
-        #expect(model.input.notice?.text.hasPrefix("later actions") == true)
+        #expect(screen(of: model).text.contains("0.070s : campaign n3"))
     }
 
     @Test("a list in the past shows its keys, and points at a selected mark")
@@ -390,7 +390,7 @@ struct WhatIfTests {
         var model = recorded("crash n1\nrun 9ms\nmark \"here\"\nrun 400ms\nrestart n1")
         press("SS=", on: &model)
         let text = screen(of: model).text
-        for part in ["up to this step", "; edit", "►◆ here"] { #expect(text.contains(part)) }
+        for part in ["restart n1", "; edit", "►◆ here"] { #expect(text.contains(part)) }
     }
 
     @Test("two cuts in one row are not called proposals")

@@ -176,7 +176,7 @@ struct KeyConsistencyTests {
             (":propose n1 put \"c3 00000001\" \"x 3 24 y\"\n", "c3/1=c3#24"),
             ("?", "start an election"), ("?", "split vote"), ("?", "< >"), ("?", "Quit."),
             ("", "recording"), ("l", "s and S step"), ("3xu", "new branch, take-2"),
-            ("3xp\n:run 50ms\nW", "lets n3 vote for n3"), (":record\n", "raftarium export last"),
+            ("3xp\n:run 50ms\nW", "lets n3 vote for n3"), (":record\n", ":export"),
             (":break\n", ":stop when"), (":undo\n", "press u"),
             (":caption Hi there\n3", "Hi there"),
         ])

@@ -14,7 +14,7 @@ struct TourTests {
         (" ", "noop"), ("p\n....", "x=1"), ("|1\n", "PARTITION"), ("p\n ", "x=2"), ("H ", "x=1"),
         ("x", "crashed"), ("S", "LEADER"), (" ", "crashed"), ("w", "3 of 5 voters"),
         ("P ", "compacted"), ("X ", "snapshot"), ("ssssssss", "compacted"),
-        (" ", "raftarium export last"),
+        (" ", ":export"),
     ]
 
     private func model(_ size: Size = Size(width: 80, height: 24)) throws -> Model {

@@ -93,7 +93,7 @@ package struct FigurePlan {
 
     package var hasNewFigures: Bool { !newFigures.isEmpty }
 
-    /// The Markdown of each caption that has new words which an edited article lacks, with its file.
+    /// The Markdown of each reworded caption that an edited article lacks, with its file.
     package func rewordings(missingFrom edited: String) -> [(name: FigureName, markdown: String)] {
         let present: String = FigureRecognizer.letters(edited[...])
         return names.sorted { $0.key < $1.key }.flatMap { index, name in

@@ -1,8 +1,8 @@
 import AttachProcess
 import Platform
 
-/// `:export`: runs `raftarium export` on the session's recording, in the user's terminal. There, its
-/// progress shows, ctrl-c cancels it, and its Markdown can be copied.
+/// `:export`: runs `raftarium export` on the session's recording, in the user's terminal. There,
+/// its progress shows, ctrl-c cancels it, and its Markdown can be copied.
 struct SessionExport {
     let recording: String
     /// As they were typed. A shell reads them, so that quotes and `~` work as usual.

@@ -75,7 +75,7 @@ def names_the_message(s: Sentence, truth: Truth) -> bool:
     return s["from"] == message["from"] and _is_duplicate(message, truth) == is_called_one
 
 
-@claim("received.isDuplicate", "received.isDuplicateAnd")
+@claim("received.isDuplicateAnd")
 def a_copy_has_arrived_before(s: Sentence, truth: Truth) -> bool:
     return _is_duplicate(_delivery(s, truth).message, truth)
 
