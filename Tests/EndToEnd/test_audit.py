@@ -18,7 +18,18 @@ SOAK_SEEDS = range(1, 121)
 # false in it.
 LEAST_JUDGED = {
     # Playing headlines
-    "playing-leads": 1,
+    "playing-leads": 150,
+    "playing-campaigns": 300,
+    "playing-votes": 170,
+    "playing-commits": 230,
+    "playing-applied": 110,
+    "playing-crashes": 70,
+    "playing-restarts": 70,
+    "playing-steps-down": 50,
+    "playing-cut-off": 600,
+    "playing-stale": 15,
+    "playing-higher-term": 5,
+    "playing-no-index": 70,
     # Cards
     "frame-role": 500,
     "frame-state": 500,

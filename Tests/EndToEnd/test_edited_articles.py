@@ -312,6 +312,9 @@ def test_two_stories_keep_their_figures_in_one_article(
         publish(story, fresh)
         expected[3 * which : 3 * which + 3] = pictures(fresh)
         assert (file.read_text(), result.stdout.strip()) == (text, "")
-        assert pictures(file) == expected and ".svg" not in result.stderr
+        assert pictures(file) == expected
         changed = story[place + 1 :: 2] if story[place].islower() else []
+        is_reworded = story[place].startswith("Page")
+        assert (".svg" in result.stderr) == is_reworded
+        changed = [story[place]] if is_reworded else changed
         assert re.findall(r"Page \d+", result.stderr) == changed

@@ -135,7 +135,9 @@ def test_a_film_shows_progress_and_an_interruption_leaves_nothing(
 ) -> None:
     script, work = write(folder / "a.raft", ELECTION), folder / "work"
     work.mkdir()
-    path = path_with(folder, rsvg_convert="exit 0", ffmpeg="sleep 60")
+    # The first call only lists the encoders.
+    ffmpeg = 'case "$*" in *-encoders*) echo " V..... libx264 H.264" ;; *) sleep 60 ;; esac'
+    path = path_with(folder, rsvg_convert="exit 0", ffmpeg=ffmpeg)
     command = [program, "export", script, "--film", work / "a.mp4", *SMALL]
     with PtyProcess(command, folder, PATH=str(path), TMPDIR=str(work)) as process:
         process.until(b"% done")
@@ -147,7 +149,7 @@ def test_a_film_shows_progress_and_an_interruption_leaves_nothing(
 def test_a_missing_font_gets_a_warning(program: Program, folder: Path) -> None:
     path = path_with(folder, "rsvg-convert", fc_list="exit 0")
     result = export(program, "--png", folder / "a.png", *SMALL, PATH=path)
-    assert result.code == 0 and "no installed font has the character 发" in result.stderr
+    assert result.code == 0 and "no installed font has characters such as" in result.stderr
 
 
 @pytest.mark.parametrize("name", ["notes.md", "other.raft"])

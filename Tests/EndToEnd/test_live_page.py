@@ -119,11 +119,11 @@ def test_next_stops_where_the_terminal_does(page, program, folder):
     stops, rest = page.run("""(() => {
         touching.engine.follow(data, data.stops.length - 1);
         const live = new Live(touching.engine);
-        const steps = Array.from({ length: 8 }, () => (live.next(), live.view.step));
+        const steps = Array.from({ length: 9 }, () => (live.next(), live.view.step));
         return [steps, live.rest];
     })()""")
     file = write(folder / "election.raft", script)
-    said = program.output("--linear", "--end", file, input="s\nsay\n" * 8)
+    said = program.output("--linear", "--end", file, input="s\nsay\n" * 9)
     assert stops == [int(step) for step in re.findall(r"> say\nNow: Step (\d+)", said)]
     assert "idle" in rest
 

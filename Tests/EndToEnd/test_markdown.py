@@ -89,7 +89,7 @@ def test_its_source_has_no_template_and_no_needless_escape(program, folder):
 def test_one_figure_has_only_the_headline_of_its_step(program, folder, lines, has_headline):
     text = f"{script()}campaign n1\nrun 49ms\npropose n1 put x 1\ncrash n3\n{lines}\n"
     program.output("export", "-", "--markdown", folder / "a.md", "--size", "100x20", input=text)
-    [figure] = [file.read_text() for file in (folder / "a-figures").iterdir()]
+    [figure] = [file.read_text() for file in (folder / "a-figures").glob("*.svg")]
     assert ("<title>n3 crashes" in figure) == has_headline
     assert 'viewBox="0 0 1248 ' in figure
 

@@ -21,6 +21,7 @@ struct PredictionTests {
             "event.termLost", "event.termLostAlike", "playback.splitVote", "playback.termLost",
             "headline.competeInVain", "why.someCanWin", "why.noneCanGetVotes",
             "why.candidateCannotWin", "received.votesInVain",
+            "received.losesTerm", "received.andLosesTerm",
         ],
         "the election restriction, if nodesFollowRules": ["why.cannotWin", "why.nobodyCanEverWin"],
         "Figure 8 shows that it is possible": [

@@ -24,9 +24,12 @@ struct TablePainter: Localizing {
             .draw(aboveWires: wiring(on: scene.sides[0])?.heading ?? [], on: &canvas)
         let below: Int = canvas.area.y + table.metrics.height
         let room: Range<Int> = span(canvas.area.x + table.slots.margin, canvas.area.maxX)
-        if let text = scene.footnote.fitting(room.count, scene.glyphs) {
-            canvas.put(text, room.lowerBound, below, Ink.text.bold)
+        guard let text = scene.footnote.fitting(room.count, scene.glyphs) else { return }
+        guard let subject = scene.footnoteSubject, text.hasSuffix(subject) else {
+            return canvas.put(Phrase(text, Ink.text.bold), room.lowerBound, below)
         }
+        let start = Phrase(String(text.dropLast(subject.count)), .dim)
+        canvas.put(start + Phrase(subject, Ink(.text, [.bold, .reversed])), room.lowerBound, below)
     }
 
     private func wiring(on side: NodeSet) -> Wiring? {
@@ -57,7 +60,7 @@ struct TablePainter: Localizing {
         for (id, band) in table.layout.nodes {
             let node: SceneNode = scene[id]
             if let frame = table.rowEnds.frames[id] {
-                logs.draw(node, in: frame.logBand, on: &canvas)
+                logs.draw(node, in: frame.logBand, isFramed: true, on: &canvas)
                 frame.draw(on: &canvas)
                 LogMarks(of: node, in: scene, axis, frame.logBand, limit: limit)
                     .drawCursor(on: &canvas)

@@ -96,6 +96,7 @@ package final class Scene: Localizing {
 
     /// The forms of a line below the nodes.
     package var footnote: [String] { pageNotes?.footnote ?? [] }
+    package var footnoteSubject: String? { pageNotes?.footnoteSubject }
 
     private var pageNotes: PageNotes? {
         viewpoint.page.map { PageNotes(page: $0, cluster: cluster, l10n: l10n) }

@@ -392,7 +392,7 @@ extension GroundTruth {
         case .counted(let campaign): return confirms(campaign)
         case .notCounted, .earlierRequestRejected: return receiver.role != .follower
         case .acknowledged(_, let match), .alreadyAcknowledged(let match),
-            .rejectionIgnored(let match, _):
+            .rejectionIgnored(let match, _), .repairSent(let match, _):
             return progress?.match == match
         case .signOfLife, .rejectionTaken: return receiver.role == .leader
         case .appended(let entries), .alreadyStored(let entries):

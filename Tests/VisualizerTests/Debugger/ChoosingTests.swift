@@ -121,6 +121,40 @@ struct ChoosingTests {
         #expect(screen(of: model).text.ranges(of: text).count == 2)
     }
 
+    @Test("a heartbeat's reply makes the leader send what was lost")
+    func repair() {
+        let expected = [
+            "n1 answers by sending n2 another AppendEntries",
+            "n2's matchIndex is still 1, and n1's log ends at index 2",
+        ]
+        #expect(headline(cluster("a0p\nxx^D⇟D")) == expected)
+    }
+
+    @Test("only a leader ignores TimeoutNow because it leads")
+    func timeoutNow() throws {
+        var model = cluster("a0:campaign n2\n:transfer n1 n2\n", options: "prevote=on")
+        try deliver(1, 2, on: &model)
+        #expect(headline(model)[1] == "it is not a follower")
+    }
+
+    @Test("a lost term doesn't replace the reason for a refusal")
+    func refusalInLostTerm() throws {
+        var model = cluster("a0:campaign n2 n3\n:crash n1\n")
+        for (from, to) in [(2, 1), (3, 1), (2, 3), (3, 2)] {
+            try deliver(from, to, on: &model)
+            #expect(!headline(model)[1].hasPrefix("no"), "\(headline(model))")
+        }
+    }
+
+    @Test("run until claims no passing of time, and a client retries at once")
+    func withoutTime() {
+        let waiting = cluster("a01x:run until leader\n")
+        #expect(waiting.input.notice?.text.hasPrefix("the pace is manual") == true)
+        var model = modelAfter("campaign n2\nrun 140ms\nset pace=manual", nodes: 3, seed: 7)
+        press(":client c1 put x 1\n", on: &model)
+        #expect(model.world.state(of: NodeID(2)).lastIndex == 2)
+    }
+
     @Test("a duplicate vote is not counted")
     func duplicateVote() {
         var model = modelAfter("set pace=manual", size: Size(width: 80, height: 24), layout: .rows)
@@ -143,7 +177,7 @@ struct ChoosingTests {
     func lateVote() throws {
         var model = cluster("a02eDDD")
         try deliver(3, 2, on: &model)
-        let reason = "the reply comes too late: n2 is no longer a candidate"
+        let reason = "the reply comes too late: its own election in term 2 is over"
         #expect(headline(model) == ["n2 ignores n3's RequestVote reply", reason])
     }
 

@@ -31,7 +31,7 @@ struct StopConditionTests {
                 "n1.role changes and (n1.term == 1 or n1.term == 2)",
                 "n1.role changed from candidate to leader; n1.term == 1 (n1.term is 1)"
             ),
-            ("sent MsgVote to n3", "sent MsgVote to n3 (m2 from n1 to n3)"),
+            ("sent MsgVote to n3", "sent RequestVote to n3 (m2 from n1 to n3)"),
         ])
     func reason(condition: String, reason: String) {
         var model = campaigning()

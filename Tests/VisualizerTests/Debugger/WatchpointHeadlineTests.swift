@@ -65,4 +65,12 @@ struct WatchpointHeadlineTests {
         let condition = try SessionParser.condition(in: "n1.\(name) changes")
         #expect(condition.description == "n1.\(field) changes")
     }
+
+    @Test(
+        "a condition takes each role's name",
+        arguments: ["LEADER": "leader", "pre-cand.": "precandidate", "crashed": "down"])
+    func roleNames(name: String, role: String) throws {
+        let condition = try SessionParser.condition(in: "n1.role == \(name)")
+        #expect(condition.description == "n1.role == \(role)")
+    }
 }

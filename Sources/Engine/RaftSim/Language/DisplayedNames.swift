@@ -58,6 +58,18 @@ extension FieldName {
     }
 }
 
+extension RoleWord {
+    var displayedNames: [String] {
+        switch self {
+        case .follower: ["follower", "StateFollower"]
+        case .precandidate: ["pre-cand.", "pre-cand", "pre-candidate", "StatePreCandidate"]
+        case .candidate: ["candidate", "StateCandidate"]
+        case .leader: ["leader", "StateLeader"]
+        case .down: ["crashed"]
+        }
+    }
+}
+
 extension Substring {
     /// Whether it is one of the names. Case is ignored, because the screen varies it.
     func isAmong(_ names: [String]) -> Bool {

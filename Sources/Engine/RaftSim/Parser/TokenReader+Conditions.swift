@@ -63,8 +63,17 @@ extension TokenReader {
         }
         let equality: Equality = comparison == .equal ? .equal : .different
         if let field = PeerField(rawValue: name) { return .peer(node, field, equality, try peer()) }
-        if field.name == .role { return .role(node, equality, try choice(RoleWord.self)) }
+        if field.name == .role { return .role(node, equality, try roleWord()) }
         return .alive(node, equality.holds(try choice(Answer.self), .yes))
+    }
+
+    private mutating func roleWord() throws(ParseError) -> RoleWord {
+        let word: Substring = (bareWord ?? "")[...]
+        guard let role = RoleWord.allCases.first(where: { word.isAmong($0.displayedNames) }) else {
+            return try choice(RoleWord.self)
+        }
+        skip()
+        return role
     }
 
     private static func fieldName(_ word: SourceWord) throws(ParseError) -> FieldName {

@@ -249,7 +249,7 @@ extension Simulation {
         clients[clientIndex].retriedCount += 1
         let until = now + clients[clientIndex].backoff
         clients[clientIndex].state = .backingOff(until: until)
-        guard isTimed else {
+        guard isTimed, !isClockStopped else {
             // Without a clock, a client retries at most as many times as there are nodes.
             guard clients[clientIndex].attempts <= nodes.count else {
                 return giveUp(clientIndex, into: &trace)

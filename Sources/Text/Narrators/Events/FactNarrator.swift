@@ -56,7 +56,7 @@ package struct FactNarrator: Localizing {
         where reason != .staleLeaderTold:
             let why =
                 reason == .wrongRole
-                ? tooLate(kind, ownTerm)
+                ? l10n.roleExcuse(kind, in: ownTerm)
                 : say(
                     .member("\(reason)", of: "fact.ignored"),
                     ["node": node, "from": from, "term": term, "ownTerm": ownTerm])
@@ -116,16 +116,6 @@ package struct FactNarrator: Localizing {
         return ours.term == 0
             ? say("fact.log.short", ["index": ours.index])
             : say("fact.log.differs", ["term": ours.term, "index": index])
-    }
-
-    /// Why a node ignores a message: it has left the role that awaited this answer, or it leads.
-    private func tooLate(_ kind: MessageKind, _ term: Term) -> String {
-        switch kind.awaitedAs {
-        case .candidate: say("fact.ignored.electionIsOver", ["term": term])
-        case .preCandidate: say("fact.ignored.asksNoMore")
-        case .leader: say("fact.ignored.doesNotLead", ["term": term])
-        case .follower, nil: say("fact.ignored.wrongRole", ["ownTerm": term])
-        }
     }
 
     /// The hint at where two logs may agree; it has no term if that entry is compacted.
@@ -235,5 +225,18 @@ package struct FactNarrator: Localizing {
                 "node": node, "role": l10n.name(change.to), "term": asked, "own": change.oldTerm,
                 "cause": change.cause, "leader": change.leader,
             ])
+    }
+}
+
+extension Localizer {
+    /// Why a node's role has no use for a message.
+    func roleExcuse(_ kind: MessageKind, in term: Term) -> String {
+        switch (kind, kind.awaitedAs) {
+        case (_, .candidate): say("fact.ignored.electionIsOver", ["term": term])
+        case (_, .preCandidate): say("fact.ignored.asksNoMore")
+        case (_, .leader): say("fact.ignored.doesNotLead", ["term": term])
+        case (.timeoutNow, _), (.readIndexResponse, _): say("fact.ignored.isNoFollower")
+        default: say("fact.ignored.wrongRole", ["ownTerm": term])
+        }
     }
 }

@@ -21,6 +21,8 @@ package struct DeliveryClaim: Sendable {
         case alreadyAcknowledged(match: LogIndex)
         /// It is the reply to a heartbeat, and acknowledges nothing new.
         case signOfLife
+        /// The reply acknowledges nothing new, so the leader sends what the follower may lack.
+        case repairSent(match: LogIndex, last: LogIndex)
         case rejectionIgnored(match: LogIndex, next: LogIndex)
         case rejectionTaken(next: LogIndex)
         case appended(ClosedRange<LogIndex>)
@@ -35,8 +37,8 @@ package struct DeliveryClaim: Sendable {
     /// The receiver's decision, or the message's arrival if the receiver has recorded none.
     package let event: Event
     package let outcome: Outcome
-    /// The split vote that the delivery has caused.
-    package let lostTerm: Event?
+    /// Whether the delivery has left nobody able to win the message's term.
+    package let losesTerm: Bool
 
     /// - Returns: nil unless the last move is a delivery by hand.
     package init?(in world: Simulation, _ events: Window<Event>) {
@@ -46,7 +48,9 @@ package struct DeliveryClaim: Sendable {
         let move = Array(events[index...].prefix { $0.number <= world.eventCount })
         message = delivery.flight.message
         isDuplicate = delivery.isDuplicate
-        lostTerm = move.last { if case .termLost = $0.kind { true } else { false } }
+        losesTerm = move.contains {
+            if case .termLost(delivery.flight.message.term, _) = $0.kind { true } else { false }
+        }
         (event, outcome) = DeliveryReader(delivery, move, world).result
     }
 }
@@ -76,7 +80,7 @@ private struct DeliveryReader {
         if let loss = arrival.lostMessage { return (arrival, .lost(loss.reason)) }
         guard delivery.flight.isWholeMessage else { return (newsOfChunk, .news) }
         if case .store(.queued)? = move.dropFirst().first?.kind { return (arrival, .queued) }
-        return change ?? routine ?? silence
+        return change ?? routine ?? repair ?? silence
     }
 
     private var newsOfChunk: Event {
@@ -161,6 +165,19 @@ private struct DeliveryReader {
         case .commitLearned(_, let commit, _, _, _, _): return .commitLearned(commit)
         case .appendRejected, .conflictTruncated, .commitBeyondLog: return .news
         }
+    }
+
+    /// What a leader sends in answer to a reply that has changed nothing else.
+    private var repair: Result? {
+        guard message.kind.awaitedAs == .leader, let last = world.state(of: message.to).lastIndex,
+            let match = world.indexes(of: message.from, at: message.to)?.match, match < last
+        else { return nil }
+        for event in move where event.node == message.to {
+            if case .network(.sent(_, .append, message.from)) = event.kind {
+                return (arrival, .repairSent(match: match, last: last))
+            }
+        }
+        return nil
     }
 
     /// Raft records no decision about a message that tells it nothing new.

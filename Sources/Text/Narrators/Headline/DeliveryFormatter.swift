@@ -11,8 +11,18 @@ struct DeliveryFormatter: Localizing {
     /// - Parameter news: the claim about the decision, if that has a headline of its own.
     func headline(news: HeadlineClaim?) -> Headline {
         var headline: Headline = news.map(headline(ofNews:)) ?? Headline(text: action, more: reason)
-        if let lost = claim.lostTerm { headline.more = EventNarrator(l10n).sentence(lost) }
+        guard claim.losesTerm, !saysThatTermIsLost(news) else { return headline }
+        headline.more =
+            headline.more.isEmpty
+            ? say("received.losesTerm", ["term": message.term])
+            : say("received.andLosesTerm", ["more": headline.more, "term": message.term])
         return headline
+    }
+
+    private func saysThatTermIsLost(_ news: HeadlineClaim?) -> Bool {
+        if case .voted(inVain: true) = claim.outcome { return true }
+        if case .lostContest? = news { return true }
+        return false
     }
 
     private func headline(ofNews news: HeadlineClaim) -> Headline {
@@ -59,6 +69,8 @@ struct DeliveryFormatter: Localizing {
         case .alreadyAcknowledged:
             say("received.learnsNothing", ["node": node, "from": from, "message": name])
         case .signOfLife: say("received.notes", ["node": node, "from": from, "message": name])
+        case .repairSent:
+            say("received.repairs", ["node": node, "from": from, "message": l10n.name(.append)])
         case .rejectionTaken(let next):
             say("received.setsNext", ["node": node, "from": from, "next": next])
         case .appended(let entries):
@@ -96,6 +108,8 @@ struct DeliveryFormatter: Localizing {
         case .alreadyAcknowledged(let match):
             say("received.matchIs", ["from": from, "match": match])
         case .signOfLife: say("received.isAlive", ["from": from])
+        case .repairSent(let match, let last):
+            say("received.mayLack", ["from": from, "match": match, "node": node, "last": last])
         case .rejectionTaken: say("received.hasRejected", ["from": from, "index": message.index])
         case .appended where message.index == 0: say("received.startsLog")
         case .appended: say("received.matches", ["from": from, "index": message.index])
@@ -114,9 +128,9 @@ struct DeliveryFormatter: Localizing {
         switch (reason, message.kind.awaitedAs) {
         case (.staleTerm, _), (.staleLeaderTold, _):
             return say("received.isStale", ["node": node, "term": term, "ownTerm": ownTerm])
-        case (.wrongRole, let role?) where role != .follower:
-            return say("received.isLate", ["node": node, "role": l10n.name(role)])
-        case (.wrongRole, _): return say("received.otherRole", ["node": node])
+        case (.wrongRole, _?):
+            return say("received.isLate", ["reason": l10n.roleExcuse(message.kind, in: ownTerm)])
+        case (.wrongRole, nil): return l10n.roleExcuse(message.kind, in: ownTerm)
         default:
             return say(
                 .member("\(reason)", of: "fact.ignored"),

@@ -117,8 +117,11 @@ package enum HeadlineClaim: Sendable {
         let event: Event = delivery.event
         let isPreVote: Bool = event.voteAnswer?.isPreVote ?? event.voteCount?.isPreVote ?? false
         let hasOwnWords: Bool = event.voteAnswer?.verdict == .ignored
-        return isPreVote && !hasOwnWords
-            ? .happened(event) : HeadlineClaim(about: event, world, access, events)
+        if isPreVote, !hasOwnWords { return .happened(event) }
+        let claim = HeadlineClaim(about: event, world, access, events)
+        // A claim about the cluster's state would not say what the receiver did.
+        if case .backlog = claim { return .happened(event) }
+        return claim.tellsOutcome ? .happened(event) : claim
     }
 
     /// Whether it says what has come of its news, rather than what the news was.

@@ -47,13 +47,23 @@ package struct StopFormatter: Localizing {
         let values: [String] = part.values.filter { $0.hasChanged || isComparison }.map(text)
         if case .changes = part.condition, let change = values.first { return change }
         let details: [String] = values + part.messages.map(text)
-        guard !details.isEmpty else { return "\(part.condition)" }
+        let condition: String = text(of: part.condition)
+        guard !details.isEmpty else { return condition }
         var shown: [String] = Array(details.prefix(Self.mostDetails))
         if details.count > shown.count {
             shown.append(say("stop.more", ["count": details.count - shown.count]))
         }
         return say(
-            "stop.part", ["condition": part.condition, "details": shown.joined(separator: ", ")])
+            "stop.part", ["condition": condition, "details": shown.joined(separator: ", ")])
+    }
+
+    /// A message has the name that it has elsewhere on the screen.
+    private func text(of condition: Condition) -> String {
+        switch condition {
+        case .sent(let kind), .sentBetween(let kind, _, _):
+            "\(condition)".replacing(kind.word, with: l10n.name(kind))
+        default: "\(condition)"
+        }
     }
 
     private func text(of value: ConditionStop.Value) -> String {

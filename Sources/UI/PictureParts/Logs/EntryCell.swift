@@ -22,6 +22,9 @@ struct EntryCell {
 
     private var color: Ink { state.color(term: term, isGray: isGray) }
 
+    /// Whether it has a frame or brackets.
+    func hasOutline(width: Int) -> Bool { state != .committed && width >= LogNeeds.leastFullCell }
+
     func draw(in columns: Range<Int>, _ band: Band, on canvas: inout Canvas) {
         let isNarrow: Bool = columns.count < LogNeeds.leastFullCell
         // A narrow cell has a blank before it, and a full one half a blank on each side.

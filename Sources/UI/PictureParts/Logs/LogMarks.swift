@@ -86,10 +86,10 @@ package struct LogMarks {
             let entry: Entry = formerLog[column.indices.lowerBound]
             let cross = canvas.glyphs.times
             let term: String = "t\(entry.term)"
-            let forms: [String] = [
-                "\(cross)\(term) \(CommandFormatter(scene.l10n).cell(entry))", "\(cross)\(term)",
-                "\(cross)",
-            ]
+            // A blank parts a command from the next entry's cross.
+            let blank: String = dropped.upperBound > column.indices.upperBound ? " " : ""
+            let command: String = CommandFormatter(scene.l10n).cell(entry) + blank
+            let forms: [String] = ["\(cross)\(term) \(command)", "\(cross)\(term)", "\(cross)"]
             canvas.fill(" ", column.x..<column.end, y, Ink(.background))
             canvas.center(
                 canvas.fitting(forms, column.width), in: column.x..<column.end, y,

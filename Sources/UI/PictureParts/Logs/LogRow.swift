@@ -20,7 +20,10 @@ package struct LogRow {
         self.axis = axis
     }
 
-    package mutating func draw(_ node: SceneNode, in band: Band, on canvas: inout Canvas) {
+    /// - Parameter isFramed: whether the side of a snapshot's frame takes the first column.
+    package mutating func draw(
+        _ node: SceneNode, in band: Band, isFramed: Bool = false, on canvas: inout Canvas
+    ) {
         let log: NodeLog = node.log
         let start: Int = drawCompacted(of: node, in: band, on: &canvas)
         guard let held = log.knownRange else { return }
@@ -32,10 +35,12 @@ package struct LogRow {
         }
         var states: Set<EntryState> = []
         for column in axis.columns where column.indices.overlaps(held) {
-            let columns: Range<Int> = span(max(start, column.x), column.end)
+            var columns: Range<Int> = span(max(start, column.x), column.end)
             let indices: ClosedRange<LogIndex> = column.indices.clamped(to: held)
             var cell: EntryCell = cell(at: indices.upperBound, of: node, in: band)
             if indices.count == 1 {
+                let losesBracket: Bool = isFramed && columns.lowerBound == axis.start
+                if losesBracket, cell.hasOutline(width: columns.count) { columns.removeFirst() }
                 cell.caption = caption(at: indices.upperBound, log, width: columns.count, band)
                 nameConfiguration(&cell, at: indices.upperBound, log, width: columns.count, band)
                 cell.draw(in: columns, band, on: &canvas)
@@ -45,7 +50,11 @@ package struct LogRow {
                 canvas.marks.symbols.insert(.folded)
             }
             // On a page, the legend is for the entries that the page is about.
-            if !cell.isGray || !scene.isFocused { states.insert(cell.state) }
+            let isSubject: Bool = !cell.isGray || !scene.isFocused
+            // The legend's sample of a stored entry has an outline, and not just a tint.
+            let isOnlyTinted: Bool =
+                cell.state == .stored && canvas.hasTints && !cell.hasOutline(width: columns.count)
+            if isSubject, !isOnlyTinted { states.insert(cell.state) }
         }
         canvas.marks.symbols.formUnion(states.map(LegendSymbol.init) + [.term])
     }

@@ -67,6 +67,11 @@ struct PageNotes: Localizing {
         }
     }
 
+    /// The end of the footnote, if the rest only leads up to it: the newest request's outcome.
+    var footnoteSubject: String? {
+        page.shows(.client) ? cluster.world.requests.records.last.map(outcome) : nil
+    }
+
     /// The forms of the line below the table: what the clients were told, or who is a majority.
     var footnote: [String] {
         if page.shows(.client) {

@@ -14,6 +14,8 @@ struct WaitingRow: View, Localizing {
 
     /// The longest name of a reply, and a few words about it.
     private static let wordColumns = 44
+    /// Room for `t12 copy`, which tells a stale message or a duplicate from the others.
+    private static let leastNoteColumns = 8
 
     func render(in rect: Rect, on buffer: inout ScreenBuffer) {
         let (message, glyphs) = (flight.message, buffer.glyphs)
@@ -25,8 +27,9 @@ struct WaitingRow: View, Localizing {
         pen.right("m\(flight.number) ", max(5, numberColumns), .textDim, on: &buffer)
         pen.put(link, 2 * nameColumns + 3, flight.style, .bold, on: &buffer)
         let rest: Rect = pen.take(rect.width)
-        buffer.write(fitting: words, flight.style, in: rest.prefix(columns: Self.wordColumns - 1))
-        buffer.write(fitting: notes, .textDim, in: rest.dropFirst(columns: Self.wordColumns))
+        let wordColumns: Int = min(Self.wordColumns, rest.width - Self.leastNoteColumns)
+        buffer.write(fitting: words, flight.style, in: rest.prefix(columns: wordColumns - 1))
+        buffer.write(fitting: notes, .textDim, in: rest.dropFirst(columns: wordColumns))
         if isSelected { buffer.overlay(rect, style: .selection) }
     }
 
@@ -66,6 +69,9 @@ struct WaitingRow: View, Localizing {
             term > 0 ? say("status.term", ["term": term]) : nil,
             flight.original.map { say("network.copyOf", ["original": $0]) },
         ].compactMap(\.self)
-        return [parts.joined(separator: ", ")] + parts.suffix(1) + [""]
+        let short: [String] = [
+            term > 0 ? "t\(term)" : nil, flight.original.map { _ in say("waiting.copy") },
+        ].compactMap(\.self)
+        return [parts.joined(separator: ", "), short.joined(separator: " "), ""]
     }
 }

@@ -24,8 +24,9 @@ struct TourText {
         return own.compactMap(\.self) + [CaptionView.Piece(.narration, instruction)]
     }
 
+    /// - Parameter hasTitle: false below a large headline, which has the same words.
     /// - Returns: the rows that are left for the headline.
-    func render(in rect: Rect, on buffer: inout ScreenBuffer) -> Rect {
+    func render(in rect: Rect, hasTitle: Bool, on buffer: inout ScreenBuffer) -> Rect {
         let text: Rect = rect.dropFirst(columns: 1).dropLast(columns: 1)
         let indent: String = "\(buffer.glyphs.now) "
         let lines: [String] = TextMetrics.wrap(
@@ -45,7 +46,7 @@ struct TourText {
             buffer.write(explanation, in: rows)
             return above.dropLast(rows: rows.height)
         }
-        buffer.write(title ?? "", .text, .bold, in: text.row(0))
+        if hasTitle, let title { buffer.write(title, .text, .bold, in: text.row(0)) }
         buffer.write(explanation, in: room)
         return above.prefix(rows: 0)
     }

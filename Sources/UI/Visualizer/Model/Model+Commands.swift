@@ -171,7 +171,12 @@ extension Model {
             if let stop { show(stop) }
         case .newCluster(let plan): restart(typed: plan)
         case .refused(let reason): showNotice(reason, of: echo, isError: true)
-        case .failed(let message): showError(message)
+        case .failed(let message):
+            if case .runUntil? = line.script, isClockStoppedAtTip, !world.verdict.isStopped {
+                showNotice(NoStop.nothingLeft)
+            } else {
+                showError(message)
+            }
         }
         if let oldStop, history.moves > origin, watch?.fires(in: world) == true {
             show(history.stop(at: oldStop, since: origin))

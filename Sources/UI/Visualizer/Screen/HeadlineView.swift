@@ -14,7 +14,9 @@ struct HeadlineView: View {
         buffer.fill(rect, style: .text)
         var rect: Rect = rect
         if let tour = model.lessonState.tour {
-            rect = model.text(of: tour).render(in: rect, on: &buffer)
+            let isBelowLargeHeadline: Bool = model.arrangement == .hall && rect.y > 0
+            rect = model.text(of: tour)
+                .render(in: rect, hasTitle: !isBelowLargeHeadline, on: &buffer)
             // The first row has the clock, which the user's own caption leaves no room for.
             if hasCurrentCaptions { rect = rect.dropFirst(rows: 1) }
             guard !rect.isEmpty else { return }

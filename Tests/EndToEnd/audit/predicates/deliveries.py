@@ -136,7 +136,26 @@ def is_from_an_earlier_term(s: Sentence, truth: Truth) -> bool:
 
 @claim("received.isLate")
 def has_left_the_role(s: Sentence, truth: Truth) -> bool:
-    return _delivery(s, truth).old.role != s.values["role"].replace("-", "")
+    message, old, _, _ = _delivery(s, truth)
+    awaited_as = {"MsgVoteResp": "candidate", "MsgPreVoteResp": "precandidate"}
+    return old.role != awaited_as.get(message["type"], "leader")
+
+
+@claim("received.losesTerm", "received.andLosesTerm")
+def term_has_no_winner(s: Sentence, truth: Truth) -> bool:
+    return s["term"] not in truth.history.winners
+
+
+@claim("received.repairs")
+def sends_entries(s: Sentence, truth: Truth) -> bool:
+    return _delivery(s, truth).decided("sent", type="MsgApp", to=s["from"])
+
+
+@claim("received.mayLack")
+def match_index_is_behind(s: Sentence, truth: Truth) -> bool:
+    delivery = _delivery(s, truth)
+    stays = delivery.progress("match") == (s["match"], s["match"])
+    return stays and s["match"] < s["last"] == delivery.new.last.index
 
 
 @claim("received.hadNotVoted")
