@@ -240,7 +240,8 @@ struct AttachedKeysTests {
     func finding() throws {
         let screen = try AttachedScreen(
             [.forgetsVote], after: AttachedScreen.doubleVote + "; settle")
-        #expect(screen.notice.contains("voted twice") && screen.text.contains("RULE VIOLATED"))
+        #expect(screen.text.contains("voted twice") && screen.text.contains("RULE VIOLATED"))
+        #expect(screen.notice.hasSuffix("! to continue."))
         let moves = screen.model.history.tipMoves
         screen.press("s 1x")
         screen.type("settle")

@@ -43,6 +43,31 @@ struct AttachedPictureTests {
         #expect(screen.text.contains("voteGranted false"))
     }
 
+    @Test("History says that a request is rejected, also without a known reason")
+    func groundlessRejection() throws {
+        let screen = try AttachedScreen([.neverVotes], after: "timeout n1; deliver n1 -> n2")
+        screen.type("timeout n3;deliver n3 -> n2")
+        #expect(screen.text.contains("n2 rejects n3's RequestVote"), "\(screen.text)")
+    }
+
+    @Test("r visits only the views that have data")
+    func views() throws {
+        let screen = try AttachedScreen(after: "elect")
+        for _ in 0..<8 {
+            screen.press("r")
+            #expect(!screen.text.contains("available only"))
+        }
+    }
+
+    @Test("a failure's notice has the keys, and leaves the sentence to the headline")
+    func failureNotice() throws {
+        let screen = try AttachedScreen([.forgetsVote])
+        screen.type(AttachedScreen.doubleVote.replacing("; ", with: ";"))
+        let finding = try #require(screen.model.world.stoppingFinding)
+        let notice = try #require(screen.model.input.notice)
+        #expect(notice.text.contains("to rebuild") && !notice.text.contains(finding.says))
+    }
+
     @Test("a reply from an earlier election is not counted")
     func staleVote() throws {
         let screen = try AttachedScreen(

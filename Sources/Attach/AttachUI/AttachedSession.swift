@@ -111,13 +111,12 @@ package final class AttachedSession: ClusterBackend, @unchecked Sendable {
         } else if driver.departures > before.departures {
             model.pause()
             model.showError(l10n.say("live.notRepeatable"))
-        } else if driver.stepCount > before.steps, let finding, model.world.stoppingFinding != nil {
+        } else if driver.stepCount > before.steps, model.world.stoppingFinding != nil {
             model.showFailedStore()
             let keys = (l10n.key(.why), l10n.key(.rebuild), l10n.key(.overrule))
-            model.showError(
-                l10n.say(
-                    "live.found",
-                    ["finding": finding.says, "why": keys.0, "rebuild": keys.1, "goOn": keys.2]))
+            // The headline has the finding.
+            model.showNotice(
+                l10n.say("live.afterFinding", ["why": keys.0, "rebuild": keys.1, "goOn": keys.2]))
         } else if let finding, finding.isDoubtful, finding != before.finding,
             driver.stepCount > before.steps
         {

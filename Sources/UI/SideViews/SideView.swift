@@ -27,18 +27,15 @@ package enum SideView: String, Sendable, CaseIterable {
 
     /// The view that comes `step` positions after this one.
     package func moved(by step: Int, in world: Simulation) -> SideView {
-        let all = Self.cycle(in: world)
+        let all = Self.available(in: world)
         let index = all.firstIndex(of: self) ?? 0
         return all[(index + step + all.count) % all.count]
     }
 
     /// The views that have data, in the order in which their key shows them.
     package static func available(in world: Simulation) -> [SideView] {
-        cycle(in: world).filter { !$0.lacksData(in: world) }
-    }
-
-    private static func cycle(in world: Simulation) -> [SideView] {
-        world.attachedStore == nil ? allCases : [.messages, .snapshots, .disk, .clients]
+        guard world.isObserved else { return allCases }
+        return world.attachedStore == nil ? [.messages] : [.messages, .snapshots, .disk, .clients]
     }
 
     /// The size below which this view's diagram folds, including its title; nil if the view needs

@@ -26,6 +26,8 @@ public struct Event: Hashable, Sendable {
     /// Whether its message is the reply to an InstallSnapshot of observed code, or a lost reply to
     /// a chunk. `MessageKind` has no case for those.
     package internal(set) var isAboutSnapshotReply = false
+    /// Whether its message is a reply of observed code that says no.
+    package internal(set) var isAboutRejection = false
     /// Whether it writes a hard state whose term and vote were on the disk already.
     package internal(set) var keepsTermAndVote = false
     /// Whether it is the arrival or the loss of the message that `deliver` has named.

@@ -193,7 +193,7 @@ extension Simulation {
                 network[from, to].isCut
                 ? .linkCut : nodes[to.arrayIndex].isUp ? .dropped : .receiverDown
             lose(flight, reason: reason, into: &trace)
-            markSnapshotReply(flight.fields, in: &trace)
+            markReply(flight.fields, in: &trace)
         case .duplicate:
             let copy = network.nextNumber()
             record(

@@ -181,7 +181,7 @@ extension Simulation {
             .sent(message: number, kind: message.kind, to: message.to), at: message.from,
             into: &trace)
         guard let logged else { return number }
-        markSnapshotReply(logged.fields, in: &trace)
+        markReply(logged.fields, in: &trace)
         if message.kind == .snapshot {
             noteSnapshotSent(message, logged.fields.position, as: .message(number), in: &trace)
         }
@@ -210,17 +210,19 @@ extension Simulation {
         record(
             .delivered(message: number, kind: message.kind, from: message.from), at: message.to,
             because: flight?.event ?? 0, into: &trace)
-        markSnapshotReply(flight?.fields, in: &trace)
+        markReply(flight?.fields, in: &trace)
         guard nodes.indices.contains(message.to.arrayIndex) else { return }
         guard message.kind.isAboutVotes else { return noteFollower(message) }
         if let unsent { noteBallot(message, unsent, number: number, fate: .delivered) }
         if message.kind.isResponse { countObservedReply(message, number: number) }
     }
 
-    /// Marks the last event if its message, which has these fields, answers an InstallSnapshot.
-    func markSnapshotReply(_ fields: MessageFields?, in trace: inout [Event]) {
-        guard recordsEvents, fields?.name == ObservedClusterState.snapshotReply else { return }
-        trace[trace.endIndex - 1].isAboutSnapshotReply = true
+    /// Notes in the last event what its message, which has these fields, answers.
+    func markReply(_ fields: MessageFields?, in trace: inout [Event]) {
+        guard recordsEvents, let fields else { return }
+        let last: Int = trace.endIndex - 1
+        trace[last].isAboutSnapshotReply = fields.name == ObservedClusterState.snapshotReply
+        trace[last].isAboutRejection = fields.isSuccess == false
     }
 
     /// Treats messages that were sent long ago as no longer in flight.

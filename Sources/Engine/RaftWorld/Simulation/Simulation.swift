@@ -37,9 +37,6 @@ public struct ClusterSetup: Hashable, Sendable {
     /// Whether the newest engine would run this cluster differently.
     package var isOnEarlierEngine: Bool { engine.isOutdated(under: options.rules) }
 
-    /// Whether a script must name the engine to run on one as new as this.
-    package var needsEngineNamed: Bool { engine.mustBeNamed(under: options.rules) }
-
     /// Whether the members begin in the term of the first snapshot. At the manual pace, they begin
     /// in term 0 as in etcd's tests, unless a leader of term 1 could not extend that snapshot.
     var startsInSnapshotTerm: Bool {

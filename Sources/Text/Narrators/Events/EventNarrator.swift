@@ -206,6 +206,7 @@ package struct EventNarrator: Localizing {
     private func plainSentence(of row: EventRow, in events: some EventCollection) -> String {
         let headline = events[row.headline]
         if let stage = RepairFormatter(l10n).row(of: headline) { return stage }
+        if let rejection = ObservedRejection(row, of: events) { return rejection.sentence(l10n) }
         let later = (row.headline..<row.events.upperBound).lazy.map { events[$0] }
         if let answer = StepDownAnswer(headline, followedBy: later) { return answer.sentence(l10n) }
         if headline.milestone == .replied, let read = row.read {

@@ -9,6 +9,8 @@ package struct EventRowViewModel: Sendable {
         package let message: Int
         /// The short name of its kind.
         package let label: String
+        /// Whether it answers a request.
+        package let isReply: Bool
         package let from: NodeID
         package let to: NodeID
         package let arrives: Bool
@@ -58,6 +60,9 @@ package struct EventRowViewModel: Sendable {
         arrow = Arrow(first, l10n).map { arrow in
             if refuses {
                 return arrow.named(l10n.say("message.short.voteRefused"), .messageReplyNo)
+            }
+            if first.isAboutRejection {
+                return arrow.named(l10n.say("message.short.rejection"), .messageReplyNo)
             }
             // A reply that no candidate counts may say yes or no.
             let readsAsGrant: Bool = l10n.wording == .paper || l10n.source != .simulated
@@ -118,26 +123,28 @@ extension EventRowViewModel.Arrow {
         switch event.kind {
         case .network(.delivered(let message, let kind, let from)):
             self.init(
-                message: message, label: name(kind), from: from, to: event.node,
-                arrives: true, kindStyle: kind.style)
+                message: message, label: name(kind), isReply: kind.isResponse, from: from,
+                to: event.node, arrives: true, kindStyle: kind.style)
         case .network(.lost(let message, let kind, let from, let to, _)):
             self.init(
-                message: message, label: name(kind), from: from, to: to,
+                message: message, label: name(kind), isReply: kind.isResponse, from: from, to: to,
                 arrives: false, kindStyle: kind.style)
         case .transfer(.chunkDelivered(let message, _, _, let from)):
             self.init(
-                message: message, label: l10n.shortName(.snapshot), from: from, to: event.node,
-                arrives: true, kindStyle: .messageSnapshot)
+                message: message, label: l10n.shortName(.snapshot), isReply: false, from: from,
+                to: event.node, arrives: true, kindStyle: .messageSnapshot)
         case .transfer(.replyDelivered(let message, _, _, let from)):
             self.init(
-                message: message, label: MessageFormatter(l10n).shortName(.chunkReply), from: from,
-                to: event.node, arrives: true, kindStyle: .messageReply)
+                message: message, label: MessageFormatter(l10n).shortName(.chunkReply),
+                isReply: true, from: from, to: event.node, arrives: true, kindStyle: .messageReply)
         default: return nil
         }
     }
 
     fileprivate func named(_ label: String, _ style: StyleRole) -> Self {
-        Self(message: message, label: label, from: from, to: to, arrives: arrives, kindStyle: style)
+        Self(
+            message: message, label: label, isReply: isReply, from: from, to: to, arrives: arrives,
+            kindStyle: style)
     }
 }
 

@@ -22,12 +22,6 @@ package struct JumpHistory: Sendable {
     package var canGoBack: Bool { !backStack.isEmpty }
     package var canGoForward: Bool { !forwardStack.isEmpty }
 
-    /// Whether going back undoes a change, rather than a move along this branch.
-    package func undoes(on branch: BranchID) -> Bool {
-        guard case .visit(let origin) = backStack.last else { return canGoBack }
-        return actions[origin] != nil || origin.place.branch != branch
-    }
-
     /// Whether going back returns to another branch, as after a what-if.
     package func leaves(_ branch: BranchID) -> Bool {
         guard case .visit(let origin) = backStack.last else { return false }

@@ -4,7 +4,7 @@ extension Model {
     mutating func requestExport(_ arguments: String) -> Bool {
         guard !arguments.allSatisfy(\.isWhitespace) else { return false }
         pause()
-        if runner.isRecorded, recording.problem == nil {
+        if isRecording {
             runner.noteProgress(now: true)
             exportRequest = arguments
         } else {

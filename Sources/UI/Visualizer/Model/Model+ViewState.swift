@@ -206,12 +206,13 @@ extension Model {
         return EntryNarrator(l10n, story: story).line(in: world, columns: columns, glyphs)
     }
 
+    var isRecording: Bool {
+        runner.isRecorded && preferences.keepsRecordings && recording.problem == nil
+    }
+
     /// Whether the session is recorded, and how to publish it.
     var recordingAdvice: String {
-        guard runner.isRecorded, recording.problem == nil else {
-            return l10n.say("notice.hasNoRecording")
-        }
-        return l10n.say("notice.isRecorded")
+        l10n.say(isRecording ? "notice.isRecording" : "notice.hasNoRecording")
     }
 
     // MARK: Lessons
@@ -228,6 +229,12 @@ extension Model {
     var isExperimenting: Bool { isPresenting && !isOnScript && !isAtLessonEnd }
 
     var isAtLessonEnd: Bool { lessonState.isAtLessonEnd(in: history) }
+
+    /// Whether a caption has the finding that has stopped attached code, as in a saved failure.
+    var isFindingInCaption: Bool {
+        guard let finding = world.stoppingFinding else { return false }
+        return captions.contains { $0.text.hasPrefix(finding.says) }
+    }
 
     /// The captions for the current moment.
     var captions: [CaptionView.Piece] {

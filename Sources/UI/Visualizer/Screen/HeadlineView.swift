@@ -70,7 +70,7 @@ struct HeadlineView: View {
         switch model.lessonState.exportedPage {
         case nil: false
         case .question: true
-        case .caption: model.headlineSubject == .earlierStep
+        case .caption: model.headlineSubject == .earlierStep || model.isFindingInCaption
         }
     }
 

@@ -59,7 +59,8 @@ final class IncidentSession: IncidentHost {
     }
 
     func open(_ model: Model, isRecorded: Bool, on terminal: inout CursesTerminal) {
-        let recorder = isRecorded ? Recorder(folder: StateFolder()) : nil
+        let isKept: Bool = isRecorded && appearance.keepsRecordings
+        let recorder = isKept ? Recorder(folder: StateFolder()) : nil
         var model = model
         model.setCatalog(l10n.catalog)
         appearance.prepare(&model, showsStats: false)

@@ -60,12 +60,12 @@ struct LadderView {
         }
         if let arrow = row.arrow {
             self.arrow(
-                .node(arrow.from), .node(arrow.to), arrow.label, arrow.style,
+                .node(arrow.from), .node(arrow.to), labels(of: arrow), arrow.style,
                 arrives: arrow.arrives, in: rect, on: &buffer)
         } else if let call = row.call, lanes.contains(.clients) {
             let ends = [Lane.clients, .node(call.node)]
             self.arrow(
-                call.isAnswer ? ends[1] : ends[0], call.isAnswer ? ends[0] : ends[1], call.label,
+                call.isAnswer ? ends[1] : ends[0], call.isAnswer ? ends[0] : ends[1], [call.label],
                 call.isAnswer ? .messageReply : .message, arrives: true, in: rect, on: &buffer)
         }
         if let marker = row.marker {
@@ -76,9 +76,15 @@ struct LadderView {
         }
     }
 
+    /// The forms of an arrow's label, the longest first.
+    private func labels(of arrow: EventRowViewModel.Arrow) -> [String] {
+        guard arrow.isReply else { return [arrow.label] }
+        return [arrow.label, l10n.say(arrow.style == .messageReplyNo ? "rows.no" : "wire.reply")]
+    }
+
     private func arrow(
-        _ from: Lane, _ to: Lane, _ label: String, _ style: StyleRole, arrives: Bool, in rect: Rect,
-        on buffer: inout ScreenBuffer
+        _ from: Lane, _ to: Lane, _ labels: [String], _ style: StyleRole, arrives: Bool,
+        in rect: Rect, on buffer: inout ScreenBuffer
     ) {
         let glyphs = buffer.glyphs
         let start = rect.x + center(of: from)
@@ -93,17 +99,11 @@ struct LadderView {
         let head =
             arrives ? (step > 0 ? glyphs.arrowRight : glyphs.arrowLeft) : glyphs.lostEnd
         buffer.put(head, x: end - step, y: rect.y, style: style)
-        // A label that does not fit on the arrow goes beside it; half of it would say nothing.
+        // Beside its arrow, a label would seem to be about other nodes. The sentence has the name.
         let (left, right) = (min(start, end), max(start, end))
-        let width = TextMetrics.width(label, glyphs: glyphs)
-        let positions = [
-            width <= right - left - 3 ? max(left + 2, (left + right - width + 1) / 2) : .max,
-            right + 2, left - 1 - width,
-        ]
-        guard let position = positions.first(where: { $0 >= rect.x && $0 <= rect.maxX - width })
-        else {
-            return
-        }
+        guard let label = labels.fitting(right - left - 3, glyphs) else { return }
+        let width: Int = TextMetrics.width(label, glyphs: glyphs)
+        let position: Int = max(left + 2, (left + right - width + 1) / 2)
         buffer.put(label, at: Point(x: position, y: rect.y), style: style, maxWidth: width)
     }
 }
