@@ -17,7 +17,7 @@ struct ControlTests {
     func directKeys(keys: String) {
         var direct = modelAfter(elected)
         press("2a", on: &direct)
-        #expect(screen(of: direct).text.contains("\(keys.prefix(1)) or \(keys.suffix(1))  "))
+        #expect(screen(of: direct).text.contains("\(keys.prefix(1)) (\(keys.suffix(1))) "))
         var own = direct
         let moves = own.history.moves
         press(String(keys.prefix(1)), on: &direct)

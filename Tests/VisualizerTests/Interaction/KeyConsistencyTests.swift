@@ -96,7 +96,8 @@ struct KeyConsistencyTests {
 
     private func isShown(_ item: MenuItem, in text: String) -> Bool {
         let words: String = text.split(separator: " ").joined(separator: " ")
-        return words.contains("\(item.key) \(item.title.prefix(20))")
+        let key: String = item.directKey == item.key ? "\(item.key)" : "(\(item.key))"
+        return words.contains("\(key) \(item.title.prefix(20))")
     }
 
     @Test("the menu shows all its items at 80x24", arguments: 1...5)

@@ -61,9 +61,15 @@ struct ActionMenu: View, ModelLocalizing {
         return body.suffix(rows: max(free, Self.fewestRows))
     }
 
-    private func keys(of item: MenuItem) -> String {
-        guard let direct = item.directKey else { return String(item.key) }
-        return say("screen.eitherKey", ["direct": String(direct), "own": String(item.key)])
+    /// The key that works everywhere, and in parentheses the one that works only here.
+    private func keys(of item: MenuItem) -> (direct: String, own: String) {
+        let direct: String = item.directKey.map { "\($0) " } ?? ""
+        return (direct, item.directKey == item.key ? "" : "(\(item.key)) ")
+    }
+
+    private func keyColumns(of item: MenuItem) -> Int {
+        let (direct, own) = keys(of: item)
+        return TextMetrics.width(direct + own)
     }
 
     func render(in rect: Rect, on buffer: inout ScreenBuffer) {
@@ -73,14 +79,15 @@ struct ActionMenu: View, ModelLocalizing {
         _ = buffer.drawPopup(title, note: say("screen.enterDoesItEsc"), in: grid.box)
         // The widest keys in each column, by the column's left edge.
         let keyWidths = Dictionary(
-            grid.shown.map { (grid.rect(of: $0).x, TextMetrics.width(keys(of: items[$0]))) },
+            grid.shown.map { (grid.rect(of: $0).x, keyColumns(of: items[$0])) },
             uniquingKeysWith: max)
         for index in grid.shown {
             let (item, row) = (items[index], grid.rect(of: index))
             let mark: Character = index == selected ? glyphs.now : " "
-            let cell: String = TextMetrics.pad(
-                keys(of: item), columns: keyWidths[row.x] ?? 0, glyphs: glyphs)
-            var line = StyledLine("\(mark)\(cell)  ", .hintKey, .bold)
+            let (direct, own) = keys(of: item)
+            let spare: Int = keyWidths[row.x, default: 0] - keyColumns(of: item)
+            var line = StyledLine("\(mark)\(direct)", .hintKey, .bold)
+            line.append(String(repeating: " ", count: spare) + own, .menu)
             line.append(item.title, item.disabledReason == nil ? .menu : .textDim)
             // Choosing the item gives the reason too, so one that doesn't fit is left out.
             let reason: String = item.disabledReason.map { "  (\($0))" } ?? ""
@@ -99,8 +106,9 @@ struct ActionMenu: View, ModelLocalizing {
             (glyphs.moreBelow, items.count - grid.shown.upperBound),
         ]
         let marks = hidden.filter { $1 > 0 }.map { " \($0) \(say("screen.more", count: $1)) " }
-        buffer.write(
-            marks.joined(), .hintKey, .bold, in: grid.box.suffix(rows: 1).inset(columns: 1))
+        var footer = StyledLine(marks.joined(), .hintKey, .bold)
+        if marks.isEmpty { footer.append(" \(say("screen.ownKeys")) ", .textDim) }
+        footer.render(in: grid.box.suffix(rows: 1).inset(columns: 1), on: &buffer)
         buffer.overlay(grid.box, style: .menu, replacing: false)
     }
 }

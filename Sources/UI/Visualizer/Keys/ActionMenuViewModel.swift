@@ -36,7 +36,7 @@ struct ActionMenuViewModel: ModelLocalizing {
             guard let action = action(of: item),
                 let name = model.preferences.keyMap.bindings(to: action).first?.name,
                 name.count == 1, let key = name.first,
-                !taken.contains(key)
+                key == item.key || !taken.contains(key)
             else { return item }
             var both: MenuItem = item
             both.directKey = key

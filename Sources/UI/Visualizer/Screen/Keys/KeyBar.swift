@@ -16,8 +16,7 @@ struct KeyBar {
     /// caption.
     private static let priority: [Action] = [
         .playOrPause, .stepForward, .help, .propose, .fault, .partition, .why, .picture, .stepBack,
-        .tick,
-        .quit, .faster, .menu, .command, .whatIf, .visitedBack,
+        .quit, .tick, .faster, .menu, .command, .whatIf, .visitedBack,
     ]
     /// In a narrower row, the keys don't name their nodes, and healing takes the partition's place.
     private static let roomyWidth = 98
