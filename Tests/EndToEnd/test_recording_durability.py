@@ -53,3 +53,11 @@ def test_truncated_recording_loads_and_warns_about_a_partial_line(program, folde
         result = program.run("verify", file)
         assert result.code == 0, content[:size]
         assert (INCOMPLETE_LINE in result.stderr) != content[:size].endswith(b"\n"), content[:size]
+
+
+def test_no_record_writes_nothing_and_reports_no_error(program, folder):
+    state, keys = folder / "state", "run until leader\nrecord\n"
+    result = program.run("--linear", "--no-record", input=keys, RAFTARIUM_STATE_HOME=state)
+    assert (result.code, result.stderr) == (0, "") and not state.exists()
+    assert "not being recorded" in result.stdout
+    assert program.run("--no-record", "--record", folder / "a.raft").code == 2

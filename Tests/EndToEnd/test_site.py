@@ -136,6 +136,13 @@ def test_group_stands_for_its_lessons_and_a_folder_hides_no_lesson(program, fold
     assert (folder / "log-gc/index.html").read_text().count("<li>") == 1 + EXERCISES
 
 
+def test_title_option_sets_the_heading(program, folder):
+    program.output("export", "split-vote", "--site", folder, "--title", "Raft & <you>")
+    assert "<title>Raft &amp; &lt;you&gt;</title>" in (folder / "index.html").read_text()
+    result = program.run("export", "split-vote", "--html", folder / "a.html", "--title", "A")
+    assert result.code == 2 and "--title is for --site" in result.stderr
+
+
 def test_language_file_sets_the_title_and_gives_the_engine_a_new_address(program, site, folder):
     words = write(folder / "en.toml", '[site]\ntitle = "CS 244"\n')
     program.output("export", "split-vote", "--site", folder / "site", "--language", words)

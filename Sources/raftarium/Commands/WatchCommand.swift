@@ -55,6 +55,7 @@ struct WatchCommand: ParsableCommand, ValidatedCommand {
 
     func validateOptions() throws {
         try reject(say("cli.watch.badNodes"), if: !(1...63).contains(nodeCount))
+        try reject(say("cli.watch.recordOrNot"), if: record != nil && appearance.noRecord)
         try reject(say("cli.watch.tourRules"), if: isTour && rules ?? .default != .default)
         guard let source, sources.count > 1, source == sources[0] else { return }
         // If the first argument does not exist, that is reported later, when it is opened.

@@ -22,6 +22,9 @@ struct AppearanceOptions: ParsableArguments, ValidatedCommand {
     @Flag(name: .customLong("no-alt-screen"), help: .say("cli.look.noAltScreen"))
     var staysOnScreen = false
 
+    @Flag(help: .say("cli.look.noRecord"))
+    var noRecord = false
+
     @Option(help: .say("cli.look.layout"))
     var layout: Arrangement?
 
@@ -77,6 +80,7 @@ struct AppearanceOptions: ParsableArguments, ValidatedCommand {
         _ model: Model, recorder: Recorder?,
         arrivals: (() -> WatchedLogUpdate?)? = nil
     ) throws {
+        let recorder: Recorder? = noRecord ? nil : recorder
         var model = model
         model.setCatalog(l10n.catalog)
         if case .attached = model.world.source {

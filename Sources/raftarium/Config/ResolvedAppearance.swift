@@ -10,6 +10,7 @@ struct ResolvedAppearance {
     let config: Config
     /// Whether the last frame stays on the screen above the shell's prompt.
     let staysOnScreen: Bool
+    let keepsRecordings: Bool
     let library: ThemeLibrary
     let environment: [String: String]
     /// Why the terminal was not queried; nil if it was.
@@ -23,6 +24,7 @@ struct ResolvedAppearance {
     init(_ options: AppearanceOptions) throws {
         environment = ProcessInfo.processInfo.environment
         staysOnScreen = options.staysOnScreen
+        keepsRecordings = !options.noRecord
         folder = ConfigFolder(flag: options.config, environment: environment)
         var problems: [String] = []
         (config, problems) = try ResolvedAppearance.read(folder)
@@ -102,6 +104,7 @@ struct ResolvedAppearance {
         model.preferences.hasMotion = config.hasMotion
         model.preferences.showsHints = config.showsHints
         model.preferences.showsStats = showsStats
+        model.preferences.keepsRecordings = keepsRecordings
         model.preferences.usesMouse = plan.usesMouse.value
         model.preferences.followsBackground = plan.followsBackground
         model.prefer(speed: config.speed, detail: config.detail, words: config.words)

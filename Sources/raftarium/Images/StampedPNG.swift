@@ -31,7 +31,8 @@ struct StampedPNG {
     static func stamping(_ png: [UInt8], with stamp: String) -> [UInt8] {
         let data: [UInt8] = keyword + (stamp + digest(of: chunks(of: png))).utf8
         let checked: [UInt8] = "tEXt".utf8 + data
-        let chunk: [UInt8] = bytes(of: UInt32(data.count)) + checked + bytes(of: crc(of: checked))
+        let chunk: [UInt8] =
+            bytes(of: UInt32(data.count)) + checked + bytes(of: Checksum.crc32(checked))
         return png.dropLast(chunkOverhead) + chunk + png.suffix(chunkOverhead)
     }
 
@@ -56,16 +57,5 @@ struct StampedPNG {
 
     private static func bytes(of number: UInt32) -> [UInt8] {
         withUnsafeBytes(of: number.bigEndian) { Array($0) }
-    }
-
-    /// The CRC-32 that ends a chunk.
-    private static func crc(of bytes: [UInt8]) -> UInt32 {
-        let polynomial: UInt32 = 0xEDB8_8320
-        var crc = UInt32.max
-        for byte in bytes {
-            crc ^= UInt32(byte)
-            for _ in 0..<8 { crc = crc & 1 == 1 ? crc >> 1 ^ polynomial : crc >> 1 }
-        }
-        return ~crc
     }
 }

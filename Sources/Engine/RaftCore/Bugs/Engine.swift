@@ -71,9 +71,6 @@ extension Engine {
     /// predecessor, and scripts may count steps.
     package static func implied(by rules: RuleSet) -> Engine { rules == .tinykv ? .tenth : .newest }
 
-    /// Whether a script must name this engine to run on one as new.
-    package func mustBeNamed(under rules: RuleSet) -> Bool { self > .implied(by: rules) }
-
     /// Whether the newest engine would take another course.
     package func isOutdated(under rules: RuleSet) -> Bool {
         rules == .tinykv ? !followsTinyKVLoop : !hasRefinedRuleSets

@@ -26,6 +26,7 @@ package struct Site {
     package static let indexName = "index.html"
 
     private let pages: [Page]
+    private let title: String
     private let fileNames: [String]
     private let engine: PageEngineFile?
     private let engineAddress: String?
@@ -34,12 +35,14 @@ package struct Site {
     private let dark, light: Theme
 
     /// - Parameters:
+    ///   - title: nil for the catalog's.
     ///   - engine: nil for pages that can only be read.
     ///   - theme: nil for `dark` or `light`, as each reader prefers.
     package init(
-        _ pages: [Page], engine: PageEngineFile?, catalog: MessageCatalog, dark: Theme,
-        light: Theme, theme: Theme?
+        _ pages: [Page], title: String? = nil, engine: PageEngineFile?, catalog: MessageCatalog,
+        dark: Theme, light: Theme, theme: Theme?
     ) {
+        self.title = title ?? catalog.say("site.title")
         (self.dark, self.light) = (dark, light)
         (self.pages, self.engine, self.catalog, self.theme) = (pages, engine, catalog, theme)
         engineAddress = engine?.address(catalog)
@@ -107,7 +110,7 @@ package struct Site {
         }
         let parts: [(name: String, content: String)] = [
             ("language", SVGWriter.escaped(catalog.code.replacing("_", with: "-"))),
-            ("title", SVGWriter.escaped(catalog.say("site.title"))),
+            ("title", SVGWriter.escaped(title)),
             ("colors", PageStyle.colors(dark: dark, light: light, chosen: theme)),
             ("introduction", introduction), ("contents", html.text),
             ("diagramStyle", HTMLPage.file("diagram.css")), ("script", HTMLPage.diagramScript),

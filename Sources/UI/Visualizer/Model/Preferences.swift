@@ -28,6 +28,8 @@ package struct Preferences: Sendable {
     package var showsHints = true
     /// Whether the legend explains every mark, in rows of its own.
     var hasFullLegend = false
+    /// False with `--no-record`.
+    package var keepsRecordings = true
     /// Whether the screen is drawn for a reader, who has no keys and only one branch.
     var isExport = false
     /// Whether the frame is a figure in an article, where nothing plays.

@@ -152,7 +152,7 @@ struct StatusLine: ModelLocalizing {
         let world = model.world
         var parts: [Part] = []
         let isOwnSession: Bool = !model.isPresenting && !model.preferences.isExport
-        if isOwnSession, model.runner.isRecorded, model.recording.problem == nil {
+        if isOwnSession, model.isRecording {
             parts.append(Part(forms: [say("status.recording")], place: .recording, isMinor: true))
         }
         // Right after a burst, most of its proposals are still in the queue.

@@ -51,6 +51,9 @@ struct ExportCommand: ParsableCommand, ValidatedCommand {
     @Option(help: ArgumentHelp(say("cli.export.site"), valueName: "folder"), completion: .directory)
     var site: String?
 
+    @Option(help: ArgumentHelp(say("cli.export.title"), valueName: "text"))
+    var title: String?
+
     @Option(help: .say("cli.export.text"))
     var text: String?
 
@@ -132,6 +135,7 @@ struct ExportCommand: ParsableCommand, ValidatedCommand {
 
     func validateOptions() throws {
         if let site { return try validate(site: site) }
+        try reject(say("cli.export.titleAlone"), if: title != nil)
         if files.count > 1 {
             throw ValidationError(say("cli.export.oneScript", ["file": files[1]]))
         }
@@ -175,6 +179,7 @@ struct ExportCommand: ParsableCommand, ValidatedCommand {
         let choosesFigures: Bool = ladder || figures != nil
         try reject(
             say("cli.export.siteAlone"), if: !outputs.isEmpty || choosesPart || choosesFigures)
+        try reject(say("cli.export.titleIsBlank"), if: title?.allSatisfy(\.isWhitespace) == true)
         let isFile = folder.isEmpty || folder == "-" || TextFile.isRegular(folder)
         try reject(say("cli.export.siteNeedsFolder", ["file": folder]), if: isFile)
     }
@@ -209,7 +214,9 @@ struct ExportCommand: ParsableCommand, ValidatedCommand {
         let look: FigureLook = try figureLook(progress)
         let figuresTheme: Theme? =
             look.theme == self.theme ? theme : try self.theme(named: look.theme)
-        if let site { return try SiteExport(folder: site, names: files, theme: theme).run() }
+        if let site {
+            return try SiteExport(folder: site, title: title, names: files, theme: theme).run()
+        }
         let loaded = try file.map { try ScriptSource.load($0, chapter: from) } ?? .playground()
         let source = try loaded.running(under: rules)
         if let file, ScriptSource.path(of: file) != file {

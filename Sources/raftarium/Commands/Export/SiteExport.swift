@@ -8,6 +8,8 @@ import TerminalUI
 /// changed, and deletes nothing.
 struct SiteExport {
     let folder: String
+    /// The heading of the index; nil for the usual one.
+    let title: String?
     /// Lessons, groups and scripts; none for the courses, the exercises and the playground.
     let names: [String]
     let theme: Theme?
@@ -18,7 +20,7 @@ struct SiteExport {
             try names.isEmpty
             ? defaultPages(isLive: engine != nil) : names.flatMap(pages(named:))
         let site = Site(
-            chosen, engine: engine, catalog: l10n.catalog.withoutIDs,
+            chosen, title: title, engine: engine, catalog: l10n.catalog.withoutIDs,
             dark: .builtIn("default-dark"),
             light: .builtIn("default-light"), theme: theme)
         let files = ExportProgress().showing(folder) { site.files }
