@@ -55,6 +55,32 @@ struct HelpLookupTests {
         #expect(!index.search(question).direct.isEmpty)
     }
 
+    /// Each task in the guide's table, and what its first answer has.
+    private static let tasks: [String: String] = [
+        "set a breakpoint": ":stop when", "change a timeout": ":set election=",
+        "cut one direction of a link": ":cut n1 -> n2", "name the nodes": "names=",
+        "make a gif": "--film vote.gif", "keep a session from being recorded": "--no-record",
+        "open a file from an older version": "earlier version", "install": ".ci/install",
+        "turn on shell completion": "completions", "uninstall": "share/raftarium",
+        "use windows": "WSL", "use a screen reader": "--linear",
+    ]
+
+    @Test("every task in the guide's \"How do I\" table has an answer")
+    func guidesTasks() throws {
+        let guide: String = try Repository.text("Sources/Documentation/README.md")
+        let table = try #require(guide.firstMatch(of: /(?s)## How do I.*?---\|\n(.*?)\n\n/)).1
+        let listed: [String] = table.split(separator: "\n").flatMap { row in
+            row.split(separator: "|")[0].lowercased().split(separator: /, (?:or )?/).map {
+                $0.split(separator: " ").joined(separator: " ")
+            }
+        }
+        #expect(Set(listed) == Set(Self.tasks.keys))
+        for (task, expected) in Self.tasks {
+            let answer: String = HelpCommandTests.answer("how do I \(task)")
+            #expect(answer.split(separator: "Other matches")[0].contains(expected), "\(answer)")
+        }
+    }
+
     @Test(
         "each of TinyKV's names gets an answer that starts with it",
         arguments: [
