@@ -9,7 +9,7 @@ pytestmark = [pytest.mark.screen, pytest.mark.serial]
 TOUR = [
     (["Space"], "page 2 of 14"),
     (["p"], "propose n1 put x 1"),
-    (["Enter", "."], "x=1 ►"),
+    (["Enter", "."], "x=1 ↓"),
     (["Space"], "page 3 of 14"),
     (["|", "1", "Enter"], "n1 is cut off"),
     (["p", "Enter", "Space"], "Only n1 has x=2"),

@@ -139,7 +139,7 @@ TALLIES = [
     ("has 1, needs 2", "has 0, needs 2", "tally.has"),
     ("has 1, needs 2", "has 1, needs 3", "tally.has"),
     ("has 1, needs 2", "has 1, wants 2", "frame-label"),
-    (" needs 3 ", " needs 2 ", "tally.needs"),
+    ("has 1, needs 2", "    needs 1   ", "tally.needs"),
     ("2 old, 3 new", "3 old, 2 new", "tally.needsHalves"),
     ("has 1, needs 2", "has a majority", "frame-has-majority"),
     ("has 1, needs 2", "can't commit  ", "tally.stuck"),
