@@ -5,12 +5,13 @@ import json
 import os
 import re
 import shutil
+import subprocess
 from pathlib import Path
 
 import pytest
 from live_browser import LiveBrowser
 from minikv_variants import MINIKV, edit
-from support import ROOT, Pane, Program, quoted, write
+from support import ROOT, Pane, Program, quoted, require, write
 
 DOCS = ROOT / "Sources/Documentation"
 IS_UPDATING = os.environ.get("UPDATE") == "1"
@@ -100,3 +101,25 @@ def test_site(program: Program, folder: Path) -> None:
         if IS_UPDATING:
             picture = browser.call("Page.captureScreenshot")["data"]
             (DOCS / "Images/site.png").write_bytes(base64.b64decode(picture))
+
+
+ARTICLE_STYLE = """<meta charset="utf-8"><style>
+body { margin: 0; padding: 1px 40px 24px; font: 17px/1.5 sans-serif; }
+img { max-width: 100%; }
+</style>"""
+
+
+def test_article(program: Program, folder: Path) -> None:
+    """README shows an exported article, as a Markdown viewer renders it."""
+    require("cmark-gfm")
+    script, article, page = DOCS / "Images/article.raft", folder / "notes.md", folder / "notes.html"
+    program.output("export", script, "--markdown", article, "--size", "80")
+    body = subprocess.check_output(["cmark-gfm", "--unsafe", article], text=True)
+    page.write_text(ARTICLE_STYLE + body, encoding="utf-8")
+    with LiveBrowser() as browser:
+        browser.resize(852, 400)
+        browser.open(f"file://{page}")
+        assert "The votes are in." in browser.text("body")
+        if IS_UPDATING:
+            picture = browser.call("Page.captureScreenshot", captureBeyondViewport=True)["data"]
+            (DOCS / "Images/article.png").write_bytes(base64.b64decode(picture))

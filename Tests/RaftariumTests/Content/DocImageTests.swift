@@ -23,11 +23,14 @@ struct DocImageTests {
         ladder,
     ]
 
-    /// The README's film. Like the next two images, it is generated from the script next to it.
+    /// The README's film. Like the next images, it is generated from the script next to it.
     static let film = Picture(
-        name: "film",
-        arguments: [Repository.url("\(folder)/film.raft").path, "--size", "100x25", "--fps", "6"],
+        name: "film", arguments: [Repository.url("\(folder)/film.raft").path, "--fps", "20"],
         format: "--film")
+
+    static let partition = Picture(
+        name: "partition",
+        arguments: [Repository.url("\(folder)/partition.raft").path, "--size", "100x28"])
 
     static let overview = Picture(
         name: "overview",
@@ -51,23 +54,25 @@ struct DocImageTests {
         "each image matches its command's current output (UPDATE=1 regenerates it)", .slow,
         // The screens take seconds to export.
         arguments: TestTier.isExtended || isUpdatingSnapshots
-            ? all + [film, overview, snapshot, ring] : [ladder])
+            ? all + [film, partition, overview, snapshot, ring] : [ladder])
     func current(_ picture: Picture) throws {
         let output = try TemporaryFolder()
-        try printedErrors {
+        let notes: String = try printedErrors {
             try ExportCommand.parse(
                 picture.arguments + [picture.format, output.path("picture.svg")]
             )
             .run()
         }
+        // A film that drops frames says so.
+        #expect(!notes.contains("frame"), "\(notes)")
         try expectSnapshot(output.text("picture.svg"), at: "\(Self.folder)/\(picture.name).svg")
     }
 
-    @Test("README's film takes at most 45 seconds")
+    @Test("README's film takes about 30 seconds")
     func length() throws {
         let film: String = try Repository.text("\(Self.folder)/film.svg")
         let seconds = try #require(film.firstMatch(of: /animation-duration:([\d.]+)s/)?.output.1)
-        #expect(try #require(Double(seconds)) <= 45)
+        #expect((27...33).contains(try #require(Double(seconds))))
     }
 
     @Test("the guide to exports shows each image and the command that generates it")
