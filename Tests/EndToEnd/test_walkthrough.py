@@ -66,6 +66,11 @@ def test_the_overlay_compiles(folder):
     compile_module(module, "-typecheck", only=path)
 
 
+def test_the_overlays_key_is_free():
+    key = re.search(r'row\(\.crashList, \[(\.character\(".*?"\))', GUIDE.read_text())[1]
+    assert key not in (ROOT / "Sources/Text/Narrators/Keys/Action.swift").read_text()
+
+
 def test_the_side_view_compiles(folder):
     code = re.search(r"TermsView.swift`:\n\n```swift\n(.*?)```", GUIDE.read_text(), re.S)[1]
     path = copy_module("SideViews", folder) / "TermsView.swift"

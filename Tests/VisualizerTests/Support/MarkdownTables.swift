@@ -54,6 +54,11 @@ extension Localizer {
             let rows: [String] = Action.table.filter { $0.group == group }.compactMap { row in
                 let keys = keyMap.bindings(to: row.action).map { "`\($0.name.inCell)`" }
                 guard !keys.isEmpty else { return nil }
+                // One row stands for all digits.
+                if row.action == .select1 {
+                    return "| `1` to `9` | Select that node; press esc to deselect it. |\n"
+                }
+                if "\(row.action)".contains(/^select\d$/) { return nil }
                 return "| \(keys.joined(separator: " ")) | \(format.help(row.action).inCell) |\n"
             }
             return "### \(format.name(group))\n\n| Key | Action |\n|---|---|\n" + rows.joined()
@@ -67,19 +72,29 @@ extension Localizer {
             }.joined()
     }
 
+    /// A table for each topic.
     var differencesAsMarkdown: String {
+        let topics: [ImplementationDifference: String] = [
+            .firstEntry: "Elections", .heartbeat: "Replication", .duringRound: "Storage",
+            .changeCounts: "Membership", .atFollower: "Requests",
+        ]
         let format = HelpTopicFormatter(self)
         let sides = ImplementationDifference.Side.allCases
-        let titles: [String] = ["subject"] + sides.map(format.name) + ["other rule sets"]
-        let rows: [[String]] = ImplementationDifference.allCases.map { point in
-            let texts: [String] = sides.map { format.text($0, of: point) ?? "" }
-            let switches: [String] = point.switches.map {
-                "`\(format.ruleSets(of: $0))`: \(format.text(of: $0))"
-            }
-            return [format.subject(of: point)] + texts + [switches.joined(separator: "<br>")]
+        let titles: [String] = ["subject"] + sides.map(format.name)
+        func line(_ cells: [String]) -> String {
+            "| \(cells.map(\.inCell).joined(separator: " | ")) |\n"
         }
-        let table: [[String]] = [titles, titles.map { _ in "---" }] + rows
-        return table.map { "| \($0.map(\.inCell).joined(separator: " | ")) |\n" }.joined()
+        let heading: String = line(titles) + "|---|---|---|---|---|\n"
+        let rows: [String] = ImplementationDifference.allCases.map { point in
+            var texts: [String] = sides.map { format.text($0, of: point) ?? "" }
+            for change in point.switches {
+                texts[sides.count - 1] += "<br>`\(format.ruleSets(of: change))`: "
+                texts[sides.count - 1] += format.text(of: change)
+            }
+            let start: String = topics[point].map { "\n### \($0)\n\n" + heading } ?? ""
+            return start + line([format.subject(of: point)] + texts)
+        }
+        return String(rows.joined().dropFirst())
     }
 
     var ruleSetsAsMarkdown: String {
