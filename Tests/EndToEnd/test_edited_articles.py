@@ -193,6 +193,7 @@ def test_an_edited_article_from_0_9_is_refreshed(program: Program, folder: Path)
     result = export(program, folder / "a.md", "y", "Kept")
     assert (result.stdout, (folder / "a.md").read_text()) == ("", text)
     assert "the scene has changed" in result.stderr
+    assert re.search(r"old scenes.*\n.*!\[.*y=1.*\]\(a-figures/page-01.svg\)", result.stderr)
     assert "y=1" in picture(folder / "a-figures/page-01.svg")
 
 

@@ -177,6 +177,12 @@ struct MarkdownFiles {
             report.notes.append(say("cli.export.newStory", ["file": path]))
         }
         report.notes += changes(in: plan)
+        let redescribed: [FigureName] = plan.redescribed(missingFrom: text).filter {
+            linked.contains($0) && !edited.contains($0)
+        }
+        if !redescribed.isEmpty {
+            report.notes += [say("cli.export.redescribed")] + lines(redescribed)
+        }
         for (name, markdown) in showsStory ? plan.rewordings(missingFrom: text) : [] {
             report.notes += [say("cli.export.reworded", ["name": name]), markdown]
         }

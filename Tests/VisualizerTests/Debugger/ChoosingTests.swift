@@ -33,6 +33,17 @@ struct ChoosingTests {
         press(":deliver m\(number)\n", on: &model)
     }
 
+    @Test("the headline tells a dropped message, and the vote table marks a dropped refusal")
+    func dropping() throws {
+        var model = cluster("a02e3e⎋")
+        try deliver(2, 3, on: &model)
+        let refusal: Flight = try #require(model.world.network.flights.last)
+        press(":drop m\(refusal.number)\n", on: &model)
+        #expect(refusal.message.reject)
+        #expect(headline(model)[0].contains("lost"), "\(headline(model))")
+        #expect(screen(of: model).text.contains(/no: voted n3.*\n.* reply lost/))
+    }
+
     // MARK: The pace
 
     @Test("the menu switches the pace and back, and the screen says so")

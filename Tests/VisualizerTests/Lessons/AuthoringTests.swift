@@ -202,6 +202,27 @@ struct AuthoringTests {
         #expect(try published() == [#"5 say "two""#, #"7 say "one""#])
     }
 
+    /// Each page's step and focus.
+    private mutating func publishedFocuses() throws -> [String] {
+        ScriptPage.pages(of: try recording().presentedItems, end: nil).map { page in
+            let focus: String = page.focus.map { "\(Narration.look(.focus($0)))" } ?? "none"
+            return "\(page.captions[0].step) \(focus)"
+        }
+    }
+
+    @Test("a moved caption keeps its focus")
+    mutating func movingFocus() throws {
+        type("step 3", "focus n2 votes", "say one", "step 3", "move")
+        #expect(try publishedFocuses() == ["6 focus n2 votes"])
+    }
+
+    @Test("a focus that is typed on a page is saved with that page", arguments: [":move\n", ";\n"])
+    mutating func refocusing(keys: String) throws {
+        type("step 3", "say one", "step 3", "say two")
+        press("⇞:focus n2 votes\n" + keys, on: &model)
+        #expect(try publishedFocuses() == ["3 focus n2 votes", "6 none"])
+    }
+
     @Test("after a step back, move takes the newest caption, and not the earlier one on the screen")
     mutating func movingBack() throws {
         type("step 3", "say one", "step 6", "say two", "goto 6", "move")

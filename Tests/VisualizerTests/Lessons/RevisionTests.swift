@@ -67,6 +67,21 @@ struct RevisionTests {
         #expect(headline.contains("commits") && headline.hasSuffix("\(index)"), "\(headline)")
     }
 
+    @Test(
+        "a caption between two stops stays in order with those that follow their events",
+        arguments: ["set latency=40ms", "set latency=1ms"])
+    mutating func order(action: String) throws {
+        type("run 100ms", "propose leader put x 1")
+        caption(at: "has sent")
+        type("step", "say Before")
+        caption(at: "commits")
+        type("run 1ms", "say After")
+        try edit("Idle", inserting: action)
+        let captions: [String] = try recording().presentedItems.compactMap(
+            \.narration.removableText)
+        #expect(captions == ["Idle", "has sent", "Before", "commits", "After"])
+    }
+
     @Test("after a removal, a caption follows its write, with its mark")
     mutating func removed() throws {
         type("propose leader put y 2", "run 100ms", "propose leader put x 1")

@@ -156,6 +156,18 @@ struct MeaningTests {
         #expect(starts.hasSuffix("n1, n2 and n3 were told to campaign at 1.000s."))
     }
 
+    @Test("Why says so if its numbers include votes that the tallies don't show")
+    func whyLostWithUncountedVotes() throws {
+        var user = try Stepper(
+            "cluster nodes=5 seed=3\npartition n1 n2 | n3 n4 n5\n"
+                + "campaign n1\ncampaign n3\ncampaign n5")
+        while user.headline != "Nobody wins term 1", user.step() {}
+        let why = WhyViewModel(try #require(user.model.explainedRowNumber), in: user.model)
+        #expect(user.model.world.campaigns.latest(of: NodeID(3))?.votes.granted.count == 1)
+        #expect(why.causeSentence.contains("n3 has 2 votes"))
+        #expect(why.causeSentence.contains("includes votes that their candidate has not counted"))
+    }
+
     @Test("a stop doesn't announce an election that an earlier one has told")
     func oldElection() throws {
         var user = try Stepper(

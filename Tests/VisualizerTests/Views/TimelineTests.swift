@@ -50,7 +50,7 @@ struct TimelineTests {
     @Test("a narrow screen has the terms and their leaders in one row")
     func terms() throws {
         let row = try #require(lanes(model(80, 24)).first)
-        #expect(row.contains(/━ n1 leads term 1 ━+ n2 leads term 2 ━/), "\(row)")
+        #expect(row.contains(/━ n1 led term 1 ━+ n2 leads term 2 ━/), "\(row)")
     }
 
     @Test("the terms row says that there is no leader only while that is so")

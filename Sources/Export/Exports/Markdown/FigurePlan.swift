@@ -125,6 +125,15 @@ package struct FigurePlan {
         }.map(\.caption).filter { !$0.isEmpty }
     }
 
+    /// The files that show another scene now, and whose new description an edited article lacks.
+    package func redescribed(missingFrom edited: String) -> [FigureName] {
+        matches.filter { _, match in
+            let figure: MarkdownArticle.Figure = article.figures[match.figure]
+            let hasChanged: Bool = match.formerScene ?? figure.picture.scene != figure.picture.scene
+            return hasChanged && !edited.containsSubstring(MarkdownText.plain(figure.description))
+        }.keys.sorted()
+    }
+
     /// The files whose pages have other names in a new folder.
     package var renumbered: [FigureName] {
         matches.filter { name, match in

@@ -184,7 +184,9 @@ struct NewsKind {
             let isUnheard: Bool = change.reason == .quorumInactive
             topic = isUnheard ? .unheard : change.reason == .removed ? .lostVote : .stepsDown
             playing = .always
-        case .candidate where change.reason == .voteLost: topic = .cannotWin
+        case .candidate where change.reason == .voteLost:
+            topic = .cannotWin
+            playing = .always
         case .preCandidate where change.reason == .voteLost:
             topic = .couldNotWin
             // The refusals of a pre-vote are no stops, so its defeat stands for them.

@@ -49,7 +49,9 @@ struct MainEventFinder: Sendable {
 
     private func isRepetition(_ found: MainEvent) -> Bool {
         let changesLeader: Bool = found.sort == .role(.leader) || found.event.deed == .stepDown
-        guard !changesLeader, let last = told[found.sort] else { return false }
+        // A leader that has just stepped down doesn't stand for a candidate's defeat.
+        let endsElection: Bool = found.event.news.topic == .cannotWin
+        guard !changesLeader, !endsElection, let last = told[found.sort] else { return false }
         let isAboutAnotherRequest: Bool =
             found.event.request != 0 && found.event.request != last.request
         return !isAboutAnotherRequest && found.event.time < last.time + heartbeatInterval

@@ -17,10 +17,24 @@ package struct StopSubject: Sendable {
         } else if let stop = history.stopAtCursor, let index = stop.subject(in: history.events) {
             event = history.events[index]
             news = stop.isLastChange ? nil : event
+        } else if let drop = history.dropAtCursor {
+            event = drop
+            news = drop
         } else {
             return nil
         }
         campaign = event.candidate.flatMap { history.world.campaigns.latest(of: $0)?.id }
+    }
+}
+
+extension History {
+    /// The loss of a message that the last move has dropped by hand. `s` passes most such moves,
+    /// but the user who has just made one expects to read about it.
+    fileprivate var dropAtCursor: Event? {
+        guard !world.isObserved, moves > 0, let trigger = events(ofMove: moves).first else {
+            return nil
+        }
+        return trigger.lostMessage?.reason == .dropped && trigger.time == world.now ? trigger : nil
     }
 }
 

@@ -6,6 +6,8 @@ package struct LostTermExplainer: Localizing {
     package let l10n: Localizer
     private let tally: VoteTally
     private let quorum: Quorum
+    /// Whether a candidate's own tally shows fewer votes than it was granted.
+    private let hasUncountedVotes: Bool
     /// The candidates that started for the same reason at the same time, the earliest first.
     private var starts: [Start] = []
 
@@ -23,6 +25,10 @@ package struct LostTermExplainer: Localizing {
         self.l10n = l10n
         self.tally = tally
         quorum = world.quorum(of: first.candidate)
+        hasUncountedVotes = tally.results.contains { result in
+            guard let campaign = world.campaigns.latest(of: result.candidate) else { return false }
+            return campaign.term == term && campaign.votes.granted.count < result.votes
+        }
         let campaigns: [Event] = tally.results.compactMap { result in
             history.lastEvent(upTo: history.tipMoves) {
                 $0.node == result.candidate && $0.number < event.number
@@ -42,6 +48,10 @@ package struct LostTermExplainer: Localizing {
     }
 
     package var votes: String {
+        hasUncountedVotes ? say("why.lost.withUncounted", ["tally": counts]) : counts
+    }
+
+    private var counts: String {
         let votes: String = l10n.series(
             tally.results.map { say("why.lost.votes", count: $0.votes, ["node": $0.candidate]) })
         guard quorum.outgoing == nil else { return say("why.lost.jointTally", ["votes": votes]) }

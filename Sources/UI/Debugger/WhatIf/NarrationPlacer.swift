@@ -4,7 +4,8 @@ import RaftSim
 /// Puts a branch's captions, marks and views on the branch that replays it.
 ///
 /// In a story with captions, a line that stood at a stop goes to the same news about the same
-/// subject. Any other line stays where the replay was when its time came.
+/// subject. Any other line stays where the replay was when its time came, as far as that keeps it
+/// between its neighbors.
 struct NarrationPlacer: Sendable {
     private struct Line: Sendable {
         let item: Narrated
@@ -60,13 +61,19 @@ struct NarrationPlacer: Sendable {
     /// Adds the lines to a finished replay, whose cursor then returns to the tip.
     func write(to session: inout SessionRunner) {
         guard !lines.isEmpty, let replay = session.history else { return }
-        for (line, point) in zip(lines, points(of: lines[...], in: replay)) {
-            if let point, point.moves <= replay.tipMoves {
-                session.history?.go(toMove: point.moves, clock: point.time)
-            } else {
-                session.history?.go(to: line.placeByTime)
-            }
+        let placesByNews: [ExactPlace?] = points(of: lines[...], in: replay).map { point in
+            guard let point, point.moves <= replay.tipMoves else { return nil }
+            session.history?.go(toMove: point.moves, clock: point.time)
+            return session.history?.exactPlace
+        }
+        var previous: ExactPlace?
+        for (index, line) in lines.enumerated() {
+            let next: ExactPlace? = placesByNews[index...].lazy.compactMap(\.self).first
+            let place: ExactPlace =
+                placesByNews[index] ?? line.placeByTime.kept(after: previous, before: next)
+            session.history?.go(to: place)
             _ = session.run(SessionLine(repeating: line.item))
+            previous = place
         }
         session.history?.go(to: replay.exactPlace)
     }
@@ -93,5 +100,13 @@ struct NarrationPlacer: Sendable {
             }
             return line.item.place.moves == old.end.moves ? stop.end : stop.start
         }
+    }
+}
+
+extension ExactPlace {
+    fileprivate func kept(after previous: ExactPlace?, before next: ExactPlace?) -> ExactPlace {
+        if let previous, isBefore(previous) { return previous }
+        if let next, next.isBefore(self) { return next }
+        return self
     }
 }

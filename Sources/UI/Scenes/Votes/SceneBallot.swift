@@ -104,25 +104,34 @@ package struct SceneBallot {
         wordings = [Wording(answer: answer, detail: detail)]
     }
 
+    /// Nil unless the candidate lacks the refusal for a reason that the picture doesn't show.
+    private static func fateOfRefusal(at stage: Ballot.Stage, _ format: BallotFormatter)
+        -> [String]?
+    {
+        switch stage {
+        case .reply(.inFlight): format.forms("ballot.traveling")
+        case .reply(.lost(.linkCut)), .reply(.lost(.receiverDown)): nil
+        case .reply(.lost): format.forms("ballot.replyLost") + format.forms("ballot.lost")
+        default: nil
+        }
+    }
+
     private mutating func describeNo(
         _ ballot: Ballot, _ labels: [String], _ reasons: [String], _ comparison: [String],
         _ format: BallotFormatter
     ) {
         let bare: [String] = format.forms(state == .ignored ? "ballot.isIgnored" : "rows.no")
         summary = labels + bare
-        if ballot.stage == .reply(.inFlight) {
-            let traveling: [String] = format.forms("ballot.traveling")
-            func flying(_ answer: String) -> [String] {
-                traveling.map {
-                    format.say("ballot.answerAndState", ["answer": answer, "state": $0])
-                }
+        if let fate = Self.fateOfRefusal(at: ballot.stage, format) {
+            func withFate(_ answer: String) -> [String] {
+                fate.map { format.say("ballot.answerAndState", ["answer": answer, "state": $0]) }
             }
             wordings = [
-                Wording(answer: labels.dropLast(), detail: traveling),
-                Wording(answer: flying(bare[0]), detail: reasons),
-                Wording(answer: bare, detail: traveling),
+                Wording(answer: labels.dropLast(), detail: fate),
+                Wording(answer: withFate(bare[0]), detail: reasons),
+                Wording(answer: bare, detail: fate),
             ]
-            summary = flying(labels[0]) + summary
+            summary = withFate(labels[0]) + summary
         } else if !comparison.isEmpty {
             wordings.append(Wording(answer: labels.dropLast(), detail: comparison))
         }

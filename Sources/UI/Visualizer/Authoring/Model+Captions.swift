@@ -50,31 +50,50 @@ extension Model {
             if focusedPage?.focus != focus { look(at: .focus(focus)) }
             if last?.later == history.exactPlace.later { return }
         }
-        if let shown = lessonState.lastFocus, shown.place == history.place {
-            _ = runOrShowError(.narration(.look(.focus(shown.page.focus))))
-        }
+        if let shownFocus { _ = runOrShowError(.narration(.look(.focus(shownFocus)))) }
     }
 
     /// `:move [WORDS]`: moves a caption to the present moment, where it gets the present view.
     mutating func moveCaption(containing words: [String]) -> Bool {
         do throws(Notice) {
             let old: Narrated = try captionToMove(containing: words.joined(separator: " "))
-            try replace(old, with: nil)
-            alignFocus()
-            var line = SessionLine(.narration(old.narration))
-            line.view = ShownView(of: self)
-            if let failure = runner.run(line).failure {
-                revert(nil, to: old)
-                throw .error(ErrorFormatter(l10n).message(failure))
-            }
-            let new: Narrated? = runner.narration.last
-            playback.jumps.noteChange(from: old, to: new)
-            visitPage(with: new)
+            try moveHere(old)
             showNotice(l10n.say("whatIf.moved"), of: "\(old.narration)")
         } catch {
             showNotice(error)
         }
         return true
+    }
+
+    /// The caption takes the focus on the screen. If there is none, it keeps its own.
+    private mutating func moveHere(_ old: Narrated) throws(Notice) {
+        let ownFocus: PageFocus? = page(with: old)?.focus
+        let focus: PageFocus? = shownFocus ?? ownFocus
+        try replace(old, with: nil)
+        if let focus, focus != ownFocus || old.exactPlace != history.exactPlace {
+            _ = runOrShowError(.narration(.look(.focus(focus))))
+        }
+        alignFocus()
+        var line = SessionLine(.narration(old.narration))
+        line.view = ShownView(of: self)
+        if let failure = runner.run(line).failure {
+            revert(nil, to: old)
+            throw .error(ErrorFormatter(l10n).message(failure))
+        }
+        let new: Narrated? = runner.narration.last
+        playback.jumps.noteChange(from: old, to: new)
+        visitPage(with: new)
+    }
+
+    /// The focus that was typed or turned to at this moment.
+    private var shownFocus: PageFocus? {
+        lessonState.lastFocus.flatMap { $0.place == history.place ? $0.page.focus : nil }
+    }
+
+    /// Whether the author has changed the focus while a caption's page is on the screen.
+    private func hasNewFocus(for caption: Narrated) -> Bool {
+        guard let shownFocus, let page = visitedPage else { return false }
+        return page.captions.last?.order == caption.order && page.focus != shownFocus
     }
 
     /// Without a text, that is the selected caption, the one last turned to, the one at this
@@ -149,8 +168,10 @@ extension Model {
             throw .error(l10n.say(new == nil ? "whatIf.needsAnswer" : "whatIf.needsText"))
         }
         let edited: Narrated? = new.map(item.saying)
+        let takesFocus: Bool = hasNewFocus(for: item)
         try replace(item, with: edited)
         playback.jumps.noteChange(from: item, to: edited)
+        if takesFocus, let edited { try moveHere(edited) }
         showNotice(
             new == item.narration
                 ? l10n.say("whatIf.confirmed")

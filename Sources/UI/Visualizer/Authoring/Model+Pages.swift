@@ -35,7 +35,11 @@ extension Model {
     /// Counts a caption's page as turned to, after a change has rebuilt the pages.
     mutating func visitPage(with caption: Narrated?) {
         guard let caption else { return }
-        lessonState.visitedPage = pages(on: history.branch).first { page in
+        lessonState.visitedPage = page(with: caption)
+    }
+
+    func page(with caption: Narrated) -> ScriptPage? {
+        pages(on: history.branch).first { page in
             page.captions.contains { $0.order == caption.order }
         }
     }

@@ -46,11 +46,12 @@ struct HeadlineView: View {
         var lines = [headline.text, headline.more]
         if headline.isViolation, model.world.source.appearance.wrapsFindings, rect.height > 1 {
             let parts = TextMetrics.wrap(headline.text, columns: firstRoom, glyphs: buffer.glyphs)
-            if parts.count > 1 {
-                lines = [parts[0], parts.dropFirst().joined(separator: " "), headline.more]
-            }
+            let wholeRows: Int = max(1, rect.height - (headline.more.isEmpty ? 1 : 2))
+            let rest: String = parts.dropFirst(wholeRows).joined(separator: " ")
+            lines = Array(parts.prefix(wholeRows)) + [rest, headline.more].filter { !$0.isEmpty }
         }
-        for (index, line) in lines.prefix(rect.height).enumerated() {
+        for (index, line) in lines.prefix(rect.height).enumerated()
+        where !line.isEmpty || !headline.isViolation {
             let room = index == 0 ? firstRoom : rect.width - 2
             let text = TextMetrics.truncated(line, columns: room, glyphs: buffer.glyphs)
             let isDetail: Bool = index > 0 && !headline.isViolation

@@ -22,7 +22,7 @@ struct TermLine: ModelLocalizing {
         for (run, period) in periods(of: lanes).runs {
             let columns: Range<Int> = scale.start + run.lowerBound..<scale.start + run.upperBound
             let style: StyleRole = drawLine(of: period, in: columns, on: &canvas)
-            let forms: [String] = labels(of: period, isCurrent: columns.contains(now))
+            let forms: [String] = labels(of: period, in: columns, now: now)
             // A piece of the line comes first, so that a label never touches the one before.
             let x: Int = columns.lowerBound + 1
             let label: String = canvas.fitting(forms.map { " \($0) " }, columns.count - 1)
@@ -58,8 +58,11 @@ struct TermLine: ModelLocalizing {
     }
 
     /// The longest first.
-    private func labels(of period: Period, isCurrent: Bool) -> [String] {
+    private func labels(of period: Period, in columns: Range<Int>, now: Int) -> [String] {
+        let isCurrent: Bool = columns.contains(now)
         switch period {
+        case .led(let leader, let term) where columns.upperBound <= now:
+            return forms("time.ledTerm", ["term": term, "node": leader])
         case .led(let leader, let term):
             let plain: [String] = forms("time.leadsTerm", ["term": term, "node": leader])
             guard isCurrent, let stale = model.world.leaders.first(where: \.isDeposed)?.id,
