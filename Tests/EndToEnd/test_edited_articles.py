@@ -316,6 +316,9 @@ def test_two_stories_keep_their_figures_in_one_article(
         assert pictures(file) == expected
         changed = story[place + 1 :: 2] if story[place].islower() else []
         is_reworded = story[place].startswith("Page")
-        assert (".svg" in result.stderr) == is_reworded
+        image_lines = [line for line in result.stderr.splitlines() if "![" in line]
+        notes = "\n".join(line for line in result.stderr.splitlines() if line not in image_lines)
+        assert len(image_lines) == len(changed)
+        assert (".svg" in notes) == is_reworded
         changed = [story[place]] if is_reworded else changed
-        assert re.findall(r"Page \d+", result.stderr) == changed
+        assert re.findall(r"Page \d+", notes) == changed

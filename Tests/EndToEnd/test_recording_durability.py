@@ -56,7 +56,7 @@ def test_truncated_recording_loads_and_warns_about_a_partial_line(program, folde
 
 
 def test_no_record_writes_nothing_and_reports_no_error(program, folder):
-    state, keys = folder / "state", "run until leader\nrecord\n"
+    state, keys = folder / "state", "run until leader\nexport notes.md\n"
     result = program.run("--linear", "--no-record", input=keys, RAFTARIUM_STATE_HOME=state)
     assert (result.code, result.stderr) == (0, "") and not state.exists()
     assert "not being recorded" in result.stdout

@@ -112,5 +112,6 @@ def test_memory_limit_stops_a_large_script_but_not_the_next_one(program, folder)
         output = verify.stdout.read()
         peak_mebibytes = os.wait4(verify.pid, 0)[2].ru_maxrss >> 10
     assert "512 MiB" in output
-    assert 400 < peak_mebibytes < 600
+    # The limit may stop the script just before an array of 128 MiB has to be copied.
+    assert 350 < peak_mebibytes < 600
     assert re.search(r"^ok +an-election", output, re.M)

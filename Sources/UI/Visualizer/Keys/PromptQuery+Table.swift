@@ -37,7 +37,13 @@ extension PromptQuery {
         PromptQuery("export FILE [OPTION]…", example: "export notes.md") {
             $0.requestExport(String($1.line.after(words: 1)))
         }
-        .linear(0...99) { app, _ in [app.model.l10n.say("notice.exportsFromShell")] },
+        .linear(0...99) { app, _ in
+            let model: Model = app.model
+            return [
+                model.l10n.say(
+                    model.isRecording ? "notice.exportsFromShell" : "notice.hasNoRecording")
+            ]
+        },
         PromptQuery.withEffects("branches", example: "branches") { model, words in
             words.isEmpty ? [.open(BranchTree(in: model))] : nil
         },
