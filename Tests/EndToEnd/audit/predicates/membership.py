@@ -3,7 +3,7 @@
 import re
 
 from ..cluster import Configuration
-from ..sentence import Sentence, counts, node_ids
+from ..sentence import CannotJudge, Sentence, counts, node_ids
 from ..truth import Truth
 from .narration import narrates, qualifies, recorded
 from .registry import claim
@@ -30,6 +30,9 @@ def states_quorum(text: str, configuration: Configuration) -> bool:
 
 @claim("fact.commitAdvanced", "fact.commitHeldBack")
 def holders_are_a_quorum(s: Sentence, truth: Truth) -> bool:
+    # The short forms name no holders.
+    if "holders" not in s:
+        raise CannotJudge
     configurations = map(truth.history.configuration_at, recorded(s, truth))
     return any(configuration.is_quorum(s.ids("holders")) for configuration in configurations)
 
