@@ -50,6 +50,17 @@ struct AttachedPictureTests {
         #expect(screen.text.contains("n2 rejects n3's RequestVote"), "\(screen.text)")
     }
 
+    @Test("a candidate that asks again in its term has not timed out")
+    func repeatedRequest() throws {
+        let screen = try AttachedScreen([.asksAgain], after: "isolate n1; timeout n1; tick n1 4")
+        let events = screen.model.history.events
+        #expect(events.count { $0.lostMessage != nil } == 4, "two rounds of requests")
+        #expect(events.count { $0.kind.isElectionTimeout } == 1, "\(screen.text)")
+        screen.type("tick n1 6")
+        #expect(screen.model.world.state(of: NodeID(1)).term == 2)
+        #expect(screen.model.history.events.count { $0.kind.isElectionTimeout } == 2)
+    }
+
     @Test("r visits only the views that have data")
     func views() throws {
         let screen = try AttachedScreen(after: "elect")

@@ -10,6 +10,8 @@ final class ToyRaft: Adapter {
         case startsAtLogEnd
         /// A reply to RequestVote has the previous term, and leaves in the node's next step.
         case repliesLate
+        /// A candidate asks for votes again before its timer runs out.
+        case asksAgain
         /// The timeouts change each time a node is started.
         case dependsOnPast
     }
@@ -132,6 +134,9 @@ final class ToyRaft: Adapter {
     private func tick() {
         node.elapsed += 1
         let isLeader = node.state.role == .leader
+        if quirks.contains(.asksAgain), node.state.role == .candidate, node.elapsed == 3 {
+            for peer in peers { send(.vote, to: peer, index: node.log.lastIndex) }
+        }
         guard node.elapsed >= (isLeader ? 5 : 10 * Int(id.rawValue)) else { return }
         node.elapsed = 0
         if isLeader { return replicate() }

@@ -81,7 +81,8 @@ extension Simulation {
         return network.flights.filter { !$0.isHeld && $0.arrivesAt <= now }.map { $0.number }.min()
     }
 
-    mutating func take(_ parts: [AttachedPart], into trace: inout [Event]) {
+    mutating func take(_ reported: [AttachedPart], into trace: inout [Event]) {
+        let parts: [AttachedPart] = reported.filter { !isRetry($0, among: reported) }
         cause = 0
         observation?.ended = []
         let (before, indexes) = (states, observation?.indexes ?? [])
@@ -112,6 +113,20 @@ extension Simulation {
         let request = received.flatMap { sent.onlyReply(to: $0.message) == nil ? nil : $0 }
         for part in parts[end...] { take(part, answering: request, into: &trace) }
         for case .store(let node, .tasks(let tasks)) in parts { noteReportedTasks(tasks, at: node) }
+    }
+
+    /// A recording has `campaign` for every tick that asks for votes. If a candidate only asks
+    /// again in the same term, nothing shows that its election timer has fired.
+    private func isRetry(_ part: AttachedPart, among parts: [AttachedPart]) -> Bool {
+        guard case .input(.campaign(let id)) = part, let running = campaigns.running(at: id) else {
+            return false
+        }
+        let campaign: Campaign = campaigns[running]
+        let asksInSameTerm: Bool = parts.contains {
+            guard case .sent(let sent) = $0 else { return false }
+            return sent.outline.kind == .vote && sent.fields.term == campaign.term
+        }
+        return asksInSameTerm && campaign.hasSentRequest && !campaign.isPreVote
     }
 
     private mutating func take(
