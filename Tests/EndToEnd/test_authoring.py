@@ -59,6 +59,39 @@ def test_figures_that_cannot_be_paired_stay(program: Program, folder: Path) -> N
     assert article.figures()["page-02.svg"] == before["page-02.svg"]
 
 
+def test_a_removed_link_does_not_give_a_figure_an_inserted_page(program: Program, folder: Path) -> None:
+    article = Article(program, folder, walkthrough("领导者", "第二", "第三"))
+    before = article.figures()
+    article.text = re.sub(r".*page-02\.svg.*\n", "", article.text)
+    article.path.write_text(article.text)
+    inserted = f'{WRITE}\nrun 50ms\nsay "插入"'
+    article.export(walkthrough("领导者", "第二", "改了的第三", insert=inserted))
+    assert article.figures()["page-03.svg"] == before["page-03.svg"]
+
+
+@pytest.mark.parametrize("text", ["", "# My next article\n"])
+def test_a_revision_leaves_another_articles_figures(program: Program, folder: Path, text: str) -> None:
+    path = folder / "a.md"
+    program.output("export", "-", "--markdown", path, input=walkthrough("领导者", "第二", "第三"))
+    path.rename(folder / "first.md")
+    before = {file: file.read_text() for file in folder.glob("a-figures/*.svg")}
+    sequel = walkthrough("领导者", "甲", "乙", insert=WRITE)
+    program.run("export", "-", "--markdown", write(path, text), input=sequel)
+    assert len(before) == 3 and all(file.read_text() == before[file] for file in before)
+
+
+def test_each_folder_of_a_joined_article_keeps_its_look(program: Program, folder: Path) -> None:
+    stories = {"one": ("--theme", "default-light"), "two": ("--size", 100, "--picture", "ring")}
+    for name, options in stories.items():
+        script = walkthrough(f"Start {name}", f"End {name}", title=name)
+        program.output("export", "-", "--markdown", folder / f"{name}.md", *options, input=script)
+    before = {file: file.read_text() for file in folder.glob("*-figures/*")}
+    joined = write(folder / "all.md", "".join((folder / f"{name}.md").read_text() for name in stories))
+    result = program.run("export", "-", "--markdown", joined, input=script)
+    assert "0 figures changed" in result.stderr
+    assert {file: file.read_text() for file in folder.glob("*-figures/*")} == before
+
+
 @pytest.mark.parametrize("titles", [("", ""), ("一", "二")])
 def test_one_common_caption_needs_the_same_title(
     program: Program, folder: Path, titles: tuple[str, str]

@@ -2,8 +2,8 @@ import Exports
 import Platform
 import RaftSim
 
-/// How an article's figures were made. Their folder keeps it, so that the next export needs no
-/// options. What is nil has its default.
+/// How an article's figures were made. Their folder keeps it, so that the next export needs none
+/// of these options. What is nil has its default.
 struct FigureLook: Codable, Equatable {
     var format: String?
     var theme: String?

@@ -57,9 +57,22 @@ struct MarkdownFiles {
         }
         // A renamed article still links to the folder with its former name.
         let main: String = folders.contains(ownFolder) ? ownFolder : folders.first ?? ownFolder
-        formerLook = try FigureLook.read(in: parent + main) ?? FigureLook()
-        let hasPNG: Bool = (folders + [ownFolder]).contains(where: hasPNGFigure)
-        format = chosen ?? formerLook.format.flatMap(FigureFormat.init) ?? (hasPNG ? .png : .svg)
+        try readLook(of: main, formatFrom: folders + [ownFolder])
+    }
+
+    /// An article that was put together from several has a folder and a look for each story.
+    /// - Throws: `ExitCode(2)` after printing what is wrong with that look.
+    mutating func readLook(ofFolderWith article: @autoclosure () -> MarkdownArticle) throws {
+        guard linkedFolders.count > 1 else { return }
+        let (folder, plan) = planForEditedText(of: article())
+        if !plan.matched.isEmpty { try readLook(of: folder, formatFrom: [folder]) }
+    }
+
+    private mutating func readLook(of folder: String, formatFrom folders: [String]) throws {
+        formerLook = try FigureLook.read(in: parent + folder) ?? FigureLook()
+        let former: FigureFormat? = formerLook.format.flatMap(FigureFormat.init)
+        let hasPNG: Bool = folders.contains(where: hasPNGFigure)
+        format = chosenFormat ?? former ?? (hasPNG ? .png : .svg)
     }
 
     /// Any text will do, unless it is an input that was named by mistake. A write-up may quote a
@@ -98,7 +111,8 @@ struct MarkdownFiles {
 
         let plan = FigurePlan(
             article, folder: folder, keeping: isShared ? stored : [:], links: otherLinks,
-            rewritesText: true, format: format, converts: chosenFormat != nil)
+            rewritesText: true, allowsRevision: false, format: format, converts: chosenFormat != nil
+        )
         if isOrphaned {
             guard !plan.matched.isEmpty else {
                 throw reportError(
@@ -127,10 +141,12 @@ struct MarkdownFiles {
         folder: String, plan: FigurePlan
     ) {
         func plan(for folder: String) -> (folder: String, plan: FigurePlan) {
+            let own: [FigureLink] = links.filter { $0.isIn(folder) }
+            let neighbors: [FigureLink] = neighborsLinks(to: folder)
             let plan = FigurePlan(
-                article, folder: folder, keeping: figures(in: folder),
-                links: links.filter { $0.isIn(folder) } + neighborsLinks(to: folder),
-                rewritesText: false, format: format, converts: chosenFormat != nil)
+                article, folder: folder, keeping: figures(in: folder), links: own + neighbors,
+                rewritesText: false, allowsRevision: !own.isEmpty || neighbors.isEmpty,
+                format: format, converts: chosenFormat != nil)
             return (folder, plan)
         }
         return linkedFolders.map(plan).filter { !$0.plan.matched.isEmpty }.max {

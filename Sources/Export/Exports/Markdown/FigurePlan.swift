@@ -25,17 +25,22 @@ package struct FigurePlan {
     /// - Parameters:
     ///   - stored: the files that must keep their pages, with their contents.
     ///   - links: the links into the folder that must keep theirs, even if their file is missing.
+    ///   - allowsRevision: whether a file may follow a page whose caption and picture have both
+    ///     changed. That would falsify another article, whose author isn't told.
     ///   - format: that of new files.
     ///   - converts: whether the files in another format get a copy in this one.
     package init(
         _ article: MarkdownArticle, folder: String, keeping stored: [FigureName: String],
-        links: [FigureLink], rewritesText: Bool, format: FigureFormat, converts: Bool
+        links: [FigureLink], rewritesText: Bool, allowsRevision: Bool, format: FigureFormat,
+        converts: Bool
     ) {
         self.article = article
         self.folder = folder
         self.rewritesText = rewritesText
         var taken: Set<FigureName> = Set(stored.keys).union(links.map(\.name))
-        let story = FigureRecognizer(article, stored: stored, links: links).story
+        let recognizer = FigureRecognizer(
+            article, stored: stored, links: links, allowsRevision: allowsRevision)
+        let story: FigureRecognizer.Story = recognizer.story
         (matches, unmatched) = (story.matches, story.unmatched)
         series = story.series ?? FigureStamp.digest([article.story, "\(taken.count)"])
         for (name, match) in matches.sorted(by: { $0.key < $1.key }) {

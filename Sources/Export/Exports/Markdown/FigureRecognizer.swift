@@ -29,8 +29,13 @@ struct FigureRecognizer {
     private let stored: [FigureName: String]
     private let stamps: [FigureName: FigureStamp]
     private let links: [FigureLink]
+    private let allowsRevision: Bool
 
-    init(_ article: MarkdownArticle, stored: [FigureName: String], links: [FigureLink]) {
+    init(
+        _ article: MarkdownArticle, stored: [FigureName: String], links: [FigureLink],
+        allowsRevision: Bool
+    ) {
+        self.allowsRevision = allowsRevision
         self.article = article
         self.stored = stored
         self.links = links
@@ -120,7 +125,7 @@ struct FigureRecognizer {
     private func isRevision(_ story: Story) -> Bool {
         let captions = Set(
             article.figures.flatMap(\.pages).filter { !$0.caption.isEmpty }.map(\.key))
-        return article.hasTitle
+        return allowsRevision && article.hasTitle
             && story.matches.keys.contains { name in
                 stamps[name]?.story == article.story
                     && !captions.isDisjoint(with: stamps[name]?.pages ?? [])
@@ -134,6 +139,8 @@ struct FigureRecognizer {
         let linked: [FigureName] = links.map(\.name).filter(own.contains).uniqued()
         let files: [FigureName] = linked.isEmpty ? own.sorted() : linked
         let claimed = Set(story.matches.values.map(\.figure))
+        // A match without a link has no known place among the files.
+        let anchors = Set(files.compactMap { story.matches[$0]?.figure })
         for isLadder in [false, true] {
             var gaps: [Int?: (stems: [String], figures: [Int])] = [:]
             var anchor: Int?
@@ -147,9 +154,9 @@ struct FigureRecognizer {
             anchor = nil
             for (index, figure) in article.figures.enumerated()
             where (figure.name.kind == .ladder) == isLadder {
-                if claimed.contains(index) {
+                if anchors.contains(index) {
                     anchor = index
-                } else {
+                } else if !claimed.contains(index) {
                     gaps[anchor]?.figures.append(index)
                 }
             }

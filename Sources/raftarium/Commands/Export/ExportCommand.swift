@@ -211,9 +211,6 @@ struct ExportCommand: ParsableCommand, ValidatedCommand {
         let progress = ExportProgress()
         for output in outputs { try check(output.target, for: output.kind, progress) }
         let theme = try self.theme(named: theme)
-        let look: FigureLook = try figureLook(progress)
-        let figuresTheme: Theme? =
-            look.theme == self.theme ? theme : try self.theme(named: look.theme)
         if let site {
             return try SiteExport(folder: site, title: title, names: files, theme: theme).run()
         }
@@ -250,6 +247,9 @@ struct ExportCommand: ParsableCommand, ValidatedCommand {
             let article = progress.showing(source.name) {
                 hasArticle ? script.captioned(span) : (script: script, span: span)
             }
+            let look: FigureLook = try figureLook(of: article.script, article.span, progress)
+            let figuresTheme: Theme? =
+                look.theme == self.theme ? theme : try self.theme(named: look.theme)
             for (kind, target) in outputs {
                 let (script, span) = kind.traits.kind == .article ? article : (script, span)
                 let product: Product = progress.showing(target == "-" ? source.name : target) {
@@ -288,11 +288,13 @@ struct ExportCommand: ParsableCommand, ValidatedCommand {
     }
 
     /// How the article's figures were made last time, except for what the options say now.
-    private func figureLook(_ progress: ExportProgress) throws -> FigureLook {
-        let files = try markdown.map {
-            try MarkdownFiles(path: $0, format: figures, progress: progress)
-        }
-        var look: FigureLook = files?.formerLook ?? FigureLook()
+    private func figureLook(
+        of script: ExportSource, _ span: ExportSource.Span, _ progress: ExportProgress
+    ) throws -> FigureLook {
+        guard let markdown else { return FigureLook() }
+        var files = try MarkdownFiles(path: markdown, format: figures, progress: progress)
+        try files.readLook(ofFolderWith: article(script, span, FigureLook(), nil))
+        var look: FigureLook = files.formerLook
         look.format = figures?.rawValue ?? look.format
         look.theme = theme ?? look.theme
         look.width = size?.width ?? look.width
@@ -347,7 +349,8 @@ struct ExportCommand: ParsableCommand, ValidatedCommand {
     )
         throws
     {
-        let files = try MarkdownFiles(path: target, format: figures, progress: progress)
+        var files = try MarkdownFiles(path: target, format: figures, progress: progress)
+        try files.readLook(ofFolderWith: article)
         let report: MarkdownFiles.Report = try files.write(article)
         try look.save(in: report.folder)
         if report.hasRewrittenText { confirm(target, as: .markdown) }
@@ -427,7 +430,7 @@ struct ExportCommand: ParsableCommand, ValidatedCommand {
 
     private func article(
         _ script: ExportSource, _ span: ExportSource.Span, _ look: FigureLook, _ chosen: Theme?
-    ) -> Product {
+    ) -> MarkdownArticle {
         let theme = chosen ?? Theme.builtIn("default-dark")
         var settings: ScreenAnimation.Settings = settings(for: .markdown, script, theme)
         settings.picture = look.picture.flatMap(PictureKind.init)
@@ -437,8 +440,7 @@ struct ExportCommand: ParsableCommand, ValidatedCommand {
         options.hasLadderCaptions = captions
         if ladder { options.ladders = detail.map { [$0] } ?? [.messages, .story] }
         let story: ExportSource.Span = from == nil ? script.skippingSetup(of: span) : span
-        return .article(
-            MarkdownArticle(script, span: story, settings: settings, options: options), look)
+        return MarkdownArticle(script, span: story, settings: settings, options: options)
     }
 
     private func make(
@@ -463,7 +465,7 @@ struct ExportCommand: ParsableCommand, ValidatedCommand {
         case .film:
             return .film(
                 AnimatedSVG(script, span: story, settings: settings, theme: theme, title: title))
-        case .markdown: return article(script, span, look, chosen)
+        case .markdown: return .article(article(script, span, look, chosen), look)
         case .svg, .png:
             let svg: String =
                 ladder
