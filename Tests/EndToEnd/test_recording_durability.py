@@ -55,6 +55,11 @@ def test_truncated_recording_loads_and_warns_about_a_partial_line(program, folde
         assert (INCOMPLETE_LINE in result.stderr) != content[:size].endswith(b"\n"), content[:size]
 
 
+def test_linear_mode_advises_the_shell_for_an_export(program):
+    said = [program.output("--linear", input=f"{line}\n") for line in ("export a.md", ":export a.md")]
+    assert all("raftarium export" in text and "no effect" not in text for text in said)
+
+
 def test_no_record_writes_nothing_and_reports_no_error(program, folder):
     state, keys = folder / "state", "run until leader\nexport notes.md\n"
     result = program.run("--linear", "--no-record", input=keys, RAFTARIUM_STATE_HOME=state)
