@@ -92,6 +92,10 @@ class History:
         id = event["node"]
         earlier, moment = self.session.moments[event["moment"] - 1 : event["moment"] + 1]
         configuration = earlier.nodes.get(id, moment.nodes[id]).configuration
+        # No event reports the configuration that comes with a snapshot.
+        restores = matching(moment.events, kind="snapshotRestored", node=id)
+        if any(restore["event"] < event["event"] for restore in restores):
+            configuration = moment.nodes[id].configuration
         for change in matching(moment.events, kind="configurationAdopted", node=id):
             if change["event"] <= event["event"]:
                 configuration = Configuration.from_report(change)

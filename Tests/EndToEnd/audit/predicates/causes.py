@@ -133,10 +133,11 @@ def there_was_no_leader(s: Sentence, truth: Truth) -> bool:
 def heartbeats_were_behind_chunks(s: Sentence, truth: Truth) -> bool:
     """A heartbeat was sent while an earlier chunk was in flight, and had not arrived."""
     history, step = truth.history, s.line.step
+    # An action that follows the timeout, such as a cut, has the timeout's step number too.
     ends = {
         event["m"]: event["step"]
         for kind in ("delivered", "chunkDelivered", "lost")
-        for event in history.through(step, kind)
+        for event in history.through(step - 1, kind)
     }
     link = {"node": s["leader"], "to": s["node"]}
     waiting = [sent for sent in history.through(step, "sent", **link) if sent["m"] not in ends]

@@ -50,6 +50,10 @@ def log_was_over_the_limit(s: Sentence, truth: Truth) -> bool:
         bases += [event["to"] for event in earlier("compacted")]
         bases += [event["upTo"] for event in earlier("truncated")]
         bases += [event["snapshot"][0] for event in earlier("snapshotApplied")]
+        # A crash can complete the write of a compaction without an event.
+        moments = [moment for moment in truth.history.session.moments if moment.step < beginning["step"]]
+        nodes = [moment.nodes.get(beginning["node"]) for moment in moments]
+        bases += [node.truncated for node in nodes if node]
         return earlier("applied")[-1]["to"] - max(bases)
 
     index = s.context("compaction.proposes", "compaction.compacts", "chart.compaction")["index"]

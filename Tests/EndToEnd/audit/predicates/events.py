@@ -1,5 +1,6 @@
 """The events of elections, replication and faults, and the forecast."""
 
+from ..cluster import Record
 from ..sentence import Sentence
 from ..truth import Truth
 from .narration import narrated, narrates, qualifies
@@ -84,9 +85,13 @@ def logs_end_alike(s: Sentence, truth: Truth) -> bool:
     return any(vote["ours"] == vote["theirs"] for vote in narrated(s, truth))
 
 
-def _kinds_up_to(s: Sentence, truth: Truth) -> set[str]:
+def _events_up_to(s: Sentence, truth: Truth) -> list[Record]:
     span_ms = max(1, int(s.milliseconds("time") - truth.now.time_ms))
-    return {event["kind"] for event in truth.replay(f"run {span_ms}ms")}
+    return truth.replay(f"run {span_ms}ms")
+
+
+def _kinds_up_to(s: Sentence, truth: Truth) -> set[str]:
+    return {event["kind"] for event in _events_up_to(s, truth)}
 
 
 @claim("linear.nothingButTimersAnd")
@@ -96,7 +101,12 @@ def nothing_is_coming(s: Sentence, truth: Truth) -> bool:
 
 @claim("linear.onlyDetailsUpTo")
 def only_details_are_coming(s: Sentence, truth: Truth) -> bool:
-    return not _kinds_up_to(s, truth) & STORY
+    def follows_in_lost_term(event: Record) -> bool:
+        """Stepping passes the rest of a term that nobody can win."""
+        return event.get("to") == "follower" and bool(truth.past("termLost", term=event["term"]))
+
+    story = [event for event in _events_up_to(s, truth) if event["kind"] in STORY]
+    return all(map(follows_in_lost_term, story))
 
 
 def _changes_within(span: str, truth: Truth) -> bool:
