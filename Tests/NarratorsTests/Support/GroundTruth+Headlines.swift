@@ -57,7 +57,7 @@ extension GroundTruth {
                         role($0) == role(first) && raft($0).term == raft(first).term
                     }
         case .requests(let requests):
-            let proposals: Int = events.count {
+            let proposals: Int = events.reversed().prefix { !$0.isByHand }.count {
                 $0.kind.isProposal && $0.node == requests[0].node && $0.time == world.now
             }
             return requests.count == max(1, proposals)

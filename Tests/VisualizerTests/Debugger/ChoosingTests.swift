@@ -196,7 +196,7 @@ struct ChoosingTests {
     func splitVote() {
         var model = modelAfter("campaign n1", nodes: 4, size: Size(width: 80, height: 24))
         press("a10:campaign n4\nD⇟kD", on: &model)
-        let reason = "it had not voted in this term, and now nobody can win term 1"
+        let reason = "it had not voted in this term, and nobody can win term 1"
         #expect(headline(model) == ["n3 votes for n4 in term 1", reason])
         press(String(repeating: "D", count: 12), on: &model)
         #expect(model.world.network.inFlightCount == 0)
@@ -226,6 +226,64 @@ struct ChoosingTests {
             press("s", on: &model)
             #expect(headline(model) == expected)
         }
+    }
+
+    @Test("a second write is told alone, although no time has passed since the first")
+    func secondWrite() throws {
+        var model = cluster("a0")
+        for index in 2...3 {
+            press(":propose n1 put x \(index)\n", on: &model)
+            #expect(!headline(model)[0].contains("commands"), "\(headline(model))")
+            try deliver(1, 2, on: &model)
+            try deliver(2, 1, on: &model)
+            #expect(headline(model)[0] == "n1 commits entry \(index)")
+        }
+    }
+
+    @Test("a duplication doesn't bring back the news of an earlier delivery")
+    func earlierNews() throws {
+        var model = cluster("a0:campaign n2\n")
+        for _ in 0..<2 {
+            try deliver(2, 3, on: &model)
+            try deliver(3, 2, on: &model)
+        }
+        #expect(headline(model)[0].hasPrefix("n2 commits"))
+        press("+", on: &model)
+        #expect(!headline(model)[1].contains("won"), "\(headline(model))")
+    }
+
+    @Test("a confirmed read that needs no more entries is told as answered")
+    func answeredRead() throws {
+        var model = cluster("a0:read n1 x\n")
+        try deliver(1, 2, on: &model)
+        try deliver(2, 1, on: &model)
+        #expect(headline(model)[0] == "n1 answers the read of x")
+    }
+
+    @Test("a denied pre-vote is not told as a vote")
+    func deniedPreVote() throws {
+        var model = cluster("a0:propose n1 put x 1\n", options: "prevote=on")
+        try deliver(1, 2, on: &model)
+        press(":campaign n3\n", on: &model)
+        try deliver(3, 2, on: &model)
+        try deliver(2, 3, on: &model)
+        #expect(headline(model)[0].contains("the pre-vote on n3 for term 2 is 1 for and 1 against"))
+    }
+
+    @Test("the answer to a stale leader is not listed as an acknowledgment")
+    func answerToStaleLeader() throws {
+        var model = cluster("a0:campaign n2\n", options: "prevote=on")
+        for _ in 0..<2 {
+            try deliver(2, 3, on: &model)
+            try deliver(3, 2, on: &model)
+        }
+        press(":beat n1\n", on: &model)
+        try deliver(1, 3, on: &model)
+        let answer: Flight = try #require(model.world.network.flights.last)
+        #expect(answer.message.kind == .appendResponse && !answer.message.reject)
+        #expect(MessageFormatter(model.l10n).payload(answer) == "term 2")
+        model.handle(.resize(Size(width: 120, height: 50)))
+        #expect(screen(of: model).text.contains(/n3→n1 +AppendEntries reply +term 2/))
     }
 
     // MARK: The mouse

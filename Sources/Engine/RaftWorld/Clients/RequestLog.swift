@@ -14,6 +14,8 @@ public struct RequestRecord: Hashable, Sendable {
     /// The highest index that had been acknowledged to any client when its command began. A read
     /// must not return older data.
     let floor: LogIndex
+    /// Shared by the requests that are sent at one instant, with no delivery by hand between them.
+    package let burst: Int
     /// When it was sent, and when it reached the node.
     public let sentAt: VirtualTime
     public internal(set) var arrivedAt: VirtualTime?
@@ -51,6 +53,10 @@ public struct RequestLog: Sendable {
     private var lastAnswered = 0
     /// The highest number of a request that was proposed.
     private var highestProposed = 0
+    /// The burst of the newest request.
+    private(set) var burst = 0
+    /// The instant at which a request joins that burst; nil once the burst has ended.
+    private var burstTime: VirtualTime?
 
     /// The newest open request, or else the one that was answered last.
     public var newest: RequestRecord? {
@@ -69,15 +75,19 @@ public struct RequestLog: Sendable {
         floor: LogIndex = 0, at time: VirtualTime
     ) -> Int {
         count += 1
+        if burstTime != time { burst += 1 }
+        burstTime = time
         open.append(OpenRequest(number: count, node: node, isDirect: client == nil))
         // Skip the cleanup if all records are open: thousands may arrive in one instant.
         if records.count > 2 * RequestLog.limit, records.count >= open.count { discardOld() }
         records.append(
             RequestRecord(
                 number: count, client: client, node: node, payload: payload, header: header,
-                floor: floor, sentAt: time))
+                floor: floor, burst: burst, sentAt: time))
         return count
     }
+
+    mutating func endBurst() { burstTime = nil }
 
     private mutating func discardOld() {
         let first = count - RequestLog.limit

@@ -52,7 +52,7 @@ package struct UserRequest: Hashable, Sendable {
         self.init(record)
         guard record.client == nil else { return }
         let burst: [RequestRecord] = world.requests.records.filter {
-            $0.client == nil && $0.node == record.node && $0.sentAt == record.sentAt
+            $0.client == nil && $0.node == record.node && $0.burst == record.burst
         }
         if burst.last?.number == record.number { burstSize = burst.count }
     }

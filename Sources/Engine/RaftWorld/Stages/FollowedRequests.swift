@@ -7,7 +7,7 @@ struct FollowedRequests: Sendable {
         let number: Int
         let node: NodeID
         let client: ClientID?
-        let sentAt: VirtualTime
+        let burst: Int
     }
 
     /// How far a request has come.
@@ -44,7 +44,7 @@ struct FollowedRequests: Sendable {
         }
         latest.append(request)
         let burst: Int? = unfinished.lastIndex {
-            $0.request.node == request.node && $0.request.sentAt == request.sentAt
+            $0.request.node == request.node && $0.request.burst == request.burst
         }
         if let burst { unfinished.remove(at: burst) }
         if unfinished.count == Self.mostUnfinished { unfinished.removeFirst() }
@@ -98,15 +98,15 @@ extension Simulation {
     }
 
     mutating func noteRequest(_ kind: Event.Kind, at node: NodeID, number event: Int) -> StoryMark {
-        let time: VirtualTime = now
+        let burst: Int = requests.burst
         switch kind {
         case .order(.proposed):
             stages.requests.follow(
-                .init(number: requests.count, node: node, client: nil, sentAt: time))
+                .init(number: requests.count, node: node, client: nil, burst: burst))
         case .client(.clientSent(let client, let number, let target, _)):
             guard !clients[Int(client.rawValue) - 1].isWorking else { return .minor }
             stages.requests.follow(
-                .init(number: number, node: target, client: client, sentAt: time))
+                .init(number: number, node: target, client: client, burst: burst))
         case .client(.answered(let number, let answer)): return noteAnswer(answer, to: number)
         default: break
         }
@@ -181,7 +181,7 @@ extension Simulation {
         guard !stages.requests.latest.isEmpty else { return false }
         if stages.requests.latest.contains(where: { $0.number == number }) { return true }
         guard let record = requests.record(number), record.client == nil else { return false }
-        return requests.record(number + 1)?.sentAt != record.sentAt
+        return requests.record(number + 1)?.burst != record.burst
     }
 
     private mutating func milestone(

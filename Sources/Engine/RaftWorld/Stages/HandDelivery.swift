@@ -32,6 +32,8 @@ extension Simulation {
         guard refusal?.changesNothing != true else { return refusal }
         if arrival < trace.endIndex { trace[arrival].isByHand = true }
         if let record { stages.handDelivery = record }
+        // The delivery takes no time, but a request after it is a new one.
+        requests.endBurst()
         return refusal
     }
 

@@ -161,7 +161,7 @@ package struct FactNarrator: Localizing {
         let votes: Int = count.grants.count
         guard count.refusals.isEmpty else {
             return say(
-                "fact.votesForAndAgainst",
+                count.isPreVote ? "fact.preVotesForAndAgainst" : "fact.votesForAndAgainst",
                 [
                     "node": node, "answer": answer, "voter": count.voter, "term": term,
                     "count": votes, "refusals": count.refusals.count,

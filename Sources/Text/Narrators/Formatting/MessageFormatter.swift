@@ -44,6 +44,7 @@ package struct MessageFormatter: Localizing {
             message.index == 0
                 ? say("message.append.stale", ["term": message.term])
                 : say("message.append.noPlain", ["index": message.index])
+        case .appendResponse where message.saysOnlyTerm: say("status.term", ["term": message.term])
         case .appendResponse:
             message.reject
                 ? say(
@@ -182,4 +183,10 @@ extension MessageKind {
         case .heartbeat, .heartbeatResponse: .messageHeartbeat
         }
     }
+}
+
+extension Message {
+    /// Whether it is a reply that neither rejects nor acknowledges an entry. etcd's answer to a
+    /// stale leader is one, so "ok" would be wrong.
+    package var saysOnlyTerm: Bool { kind == .appendResponse && !reject && index == 0 && !isBeat }
 }

@@ -80,7 +80,7 @@ private struct DeliveryReader {
         if let loss = arrival.lostMessage { return (arrival, .lost(loss.reason)) }
         guard delivery.flight.isWholeMessage else { return (newsOfChunk, .news) }
         if case .store(.queued)? = move.dropFirst().first?.kind { return (arrival, .queued) }
-        return change ?? routine ?? repair ?? silence
+        return answerToRead ?? change ?? routine ?? repair ?? silence
     }
 
     private var newsOfChunk: Event {
@@ -88,6 +88,12 @@ private struct DeliveryReader {
             if case .transfer(.chunkRefused) = $0.kind { true } else { false }
         }
         return refusal ?? MoveNews(in: move).subject() ?? arrival
+    }
+
+    /// The receiver has confirmed a read, and has answered it in the same move.
+    private var answerToRead: Result? {
+        guard decisions.contains(where: { $0.news.topic == .readConfirmed }) else { return nil }
+        return move.first { $0.news.topic == .readAnswered }.map { ($0, .news) }
     }
 
     /// A vote, a new role, or other news of the story.

@@ -121,6 +121,7 @@ package enum HeadlineClaim: Sendable {
         let claim = HeadlineClaim(about: event, world, access, events)
         // A claim about the cluster's state would not say what the receiver did.
         if case .backlog = claim { return .happened(event) }
+        if case .readResult = claim { return claim }
         return claim.tellsOutcome ? .happened(event) : claim
     }
 

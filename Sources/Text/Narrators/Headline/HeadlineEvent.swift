@@ -154,11 +154,11 @@ extension HeadlineEvent {
     init?(about subject: Event, in world: Simulation, _ events: Window<Event>) {
         guard let topic = subject.news.topic, subject.milestone != .voteLost else { return nil }
         // A node that works through its queue may commit several times in one step.
-        let sameStep = events.reversed().drop { $0.number >= subject.number }.prefix {
-            $0.step == subject.step
+        let sameMove = events.reversed().drop { $0.number >= subject.number }.prefix {
+            $0.step == subject.step && !$0.news.beginsMove
         }
         var merged: Event = subject
-        for earlier in sameStep { merged.kind = earlier.merged(with: merged)?.kind ?? merged.kind }
+        for earlier in sameMove { merged.kind = earlier.merged(with: merged)?.kind ?? merged.kind }
         self.init(topic: topic, event: merged)
         // A vote that can no longer count would be told as the state of the campaign.
         if subject.milestone == .voteGranted, VoteClaim(self, in: world) == nil { return nil }
@@ -176,10 +176,9 @@ extension HeadlineEvent {
         var end: Int = events.endIndex
         for start in (oldest..<end).reversed() {
             guard world.now - events[start].time <= span else { break }
-            // An action has the number of the step before it.
             let beginsMove: Bool =
                 start == oldest || events[start].step != events[start - 1].step
-                || events[start].news.isAction
+                || events[start].news.beginsMove
             guard beginsMove else { continue }
             defer { end = start }
             guard let subject = MoveNews(in: Array(events[start..<end])).subject() else { continue }

@@ -344,8 +344,13 @@ package struct HeadlineFormatter: Localizing {
             switch campaign.rest {
             case .ownVote: say(campaign.isPreVote ? "headline.ownPreVote" : "headline.ownVote")
             case .inFlight(let nodes):
-                say("headline.yesToo", count: nodes.count, ["nodes": l10n.names(nodes, most: 3)])
-            case .refused(let nodes): say("headline.saidNo", ["nodes": l10n.names(nodes)])
+                say(
+                    campaign.isPreVote ? "headline.preVoteInFlight" : "headline.yesToo",
+                    count: nodes.count, ["nodes": l10n.names(nodes, most: 3)])
+            case .refused(let nodes):
+                say(
+                    campaign.isPreVote ? "headline.preVoteRefused" : "headline.saidNo",
+                    ["nodes": l10n.names(nodes)])
             case .isolated: say("headline.nobodyHearsIt")
             case .noMajority: say("live.noMajority", ["node": campaign.node])
             case .lost(let nodes): say("headline.votesLost", ["nodes": l10n.names(nodes, most: 3)])

@@ -49,6 +49,9 @@ package struct News {
     /// For the first event of a move, whether a user or a script has acted on the cluster.
     var isAction: Bool { kind.isAction }
 
+    /// Whether a move begins with it although its step number is that of the move before.
+    var beginsMove: Bool { isAction || event.isByHand }
+
     /// Whether `s` passes it although History may list it.
     var isMinor: Bool { event.isMinor && !isAction }
 

@@ -111,19 +111,23 @@ package struct UserRequestFormatter: Localizing {
 }
 
 extension Simulation {
-    /// What the user sends in an event. Proposals to one node at one instant belong together.
+    /// What the user sends in an event. The proposals of one burst belong together.
     func requests(sentWith event: Event) -> [UserRequest] {
         switch event.kind {
-        case .order(.proposed):
-            requests.records.filter {
-                $0.client == nil && $0.node == event.node && $0.sentAt == event.time
-            }.map { UserRequest($0) }
+        case .order(.proposed): lastBurst(to: event.node, at: event.time).map { UserRequest($0) }
         case .client(.clientSent(_, let number, _, _)) where event.cause == 0:
             requests.record(number).map { [UserRequest($0)] } ?? []
         case .cluster(.readAsked(let number)) where number <= reads.count:
             [UserRequest(reads[number - 1])]
         default: []
         }
+    }
+
+    private func lastBurst(to node: NodeID, at time: VirtualTime) -> [RequestRecord] {
+        let proposals: [RequestRecord] = requests.records.filter {
+            $0.client == nil && $0.node == node && $0.sentAt == time
+        }
+        return proposals.filter { $0.burst == proposals.last?.burst }
     }
 }
 

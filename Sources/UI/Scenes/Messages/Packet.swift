@@ -148,6 +148,7 @@ package struct Packet {
             if l10n.wording == .paper {
                 names = Self.wireNames(of: .message(.heartbeatResponse), l10n)
             }
+        case .appendResponse where flights.allSatisfy(\.message.saysOnlyTerm): break
         case .appendResponse:
             let index: LogIndex = flights.map(\.message.index).max() ?? 0
             contents = l10n.forms(message.reject ? "wire.rejects" : "wire.has", ["index": index])

@@ -54,6 +54,7 @@ struct WaitingRow: View, Localizing {
                 return say("waiting.noEntries")
             }
             return l10n.entries(first.index, last.index)
+        case .appendResponse where message.saysOnlyTerm: return nil
         case .appendResponse:
             return message.reject
                 ? say("waiting.rejection") : say("message.append.yes", ["index": message.index])

@@ -34,7 +34,6 @@ package enum Glyphs: Hashable, Sendable {
     /// Under a log: the leader's matchIndex and nextIndex for it.
     package var matchIndex: Character { pick("▲", "^") }
     package var nextIndex: Character { pick("↑", ">") }
-    package var leftHalf: Character { pick("▌", "|") }
     package var upperHalf: Character { pick("▀", "-") }
     package var lowerHalf: Character { pick("▄", " ") }
     package var dot: Character { pick("•", "*") }

@@ -143,12 +143,12 @@ def won_with_these_votes(s: Sentence, truth: Truth) -> bool:
     return s.ids("grants") == truth.grants(campaign)
 
 
-@claim("headline.saidNo")
+@claim("headline.saidNo", "headline.preVoteRefused")
 def voted_no(s: Sentence, truth: Truth) -> bool:
     return all(truth.past("voteRefused", node=id, candidate=s.subject) for id in s.ids("nodes"))
 
 
-@claim("headline.yesToo")
+@claim("headline.yesToo", "headline.preVoteInFlight")
 def votes_are_in_flight(s: Sentence, truth: Truth) -> bool:
     replies = truth.now.in_flight(to=s.subject, reject=False)
     return s.ids("nodes") <= {reply["from"] for reply in replies if "VoteResp" in reply["type"]}

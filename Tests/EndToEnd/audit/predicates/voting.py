@@ -3,7 +3,7 @@
 from ..cluster import Record
 from ..sentence import CannotJudge, Sentence
 from ..truth import Truth
-from .narration import narrated, narrates, recorded
+from .narration import is_hypothetical, narrated, narrates, recorded
 from .registry import claim
 
 GRANTS = ("headline.grantsVote",)
@@ -124,3 +124,12 @@ def has_stepped_down(s: Sentence, truth: Truth) -> bool:
     node = truth.nodes[s["node"]]
     changes = truth.past("roleChanged", node=node.id, from_="leader", term=node.term)
     return node.role == "follower" and bool(changes)
+
+
+@claim("fact.votesForAndAgainst", "fact.preVotesForAndAgainst")
+def votes_are_for_and_against(s: Sentence, truth: Truth) -> bool:
+    if "count" not in s or is_hypothetical(s):
+        raise CannotJudge
+    is_pre_vote = s.key == "fact.preVotesForAndAgainst"
+    counts = truth.history.events("voteCounted", node=s["node"], voter=s["voter"], preVote=is_pre_vote)
+    return any((len(count["grants"]), len(count["refusals"])) == (s["count"], s["refusals"]) for count in counts)
