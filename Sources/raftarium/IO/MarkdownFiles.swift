@@ -150,7 +150,7 @@ struct MarkdownFiles {
             return (folder, plan)
         }
         return linkedFolders.map(plan).filter { !$0.plan.matched.isEmpty }.max {
-            $0.plan.matched.count < $1.plan.matched.count
+            $0.plan.evidence < $1.plan.evidence
         } ?? plan(for: ownFolder)
     }
 

@@ -8,6 +8,11 @@ package struct FigurePlan {
     package private(set) var unmatched: [FigureName]
     /// The names in use that belong to its pages.
     package var matched: Set<FigureName> { Set(matches.keys) }
+    /// How surely the folder is the story's. Stories with one seed share their pictures, so a
+    /// file with the same caption counts twice.
+    package var evidence: Int {
+        matches.count + matches.values.count { $0.pages.first == $0.formerPages.first }
+    }
 
     private let matches: [FigureName: FigureRecognizer.Match]
     private let series: String
