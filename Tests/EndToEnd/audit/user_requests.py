@@ -46,8 +46,15 @@ class UserRequest:
         """A headline names the last command of a burst by the burst's size."""
         if not (match := re.fullmatch(r"the last of (\d+) commands", name)):
             return self.command == name
-        burst = self.truth.past("proposed", node=self.node, time_ms=self.sending["time_ms"])
+        proposals = self.truth.past("proposed", node=self.node, time_ms=self.sending["time_ms"])
+        burst = [other for other in proposals if not self._is_delivery_between(other)]
         return len(burst) == int(match[1]) and burst[-1] == self.sending
+
+    def _is_delivery_between(self, other: Record) -> bool:
+        """A delivery by hand takes no time, but it ends a burst."""
+        first, last = sorted((other["moment"], self.sending["moment"]))
+        between = self.truth.history.session.moments[first:last]
+        return any(moment.command.startswith("deliver") for moment in between)
 
     @property
     def entry(self) -> Entry | None:
