@@ -193,9 +193,10 @@ extension Event {
         if case .network(.sent) = kind { cause == decision } else { false }
     }
 
-    /// Whether the user sees this event and an earlier one at the same instant as one.
+    /// Whether the user sees this event and an earlier one as one.
     func sharesStop(with earlier: Event) -> Bool {
-        switch (kind, earlier.kind) {
+        guard time == earlier.time else { return false }
+        return switch (kind, earlier.kind) {
         case (.timer(.electionTimedOut), .timer(.electionTimedOut)): true
         case (.order(.proposed), .order(.proposed)): node == earlier.node
         default: false
