@@ -172,7 +172,8 @@ package final class Scene: Localizing {
         package let resumed: [LogIndex]
         /// Where logs begin to conflict.
         package let conflicting: [LogIndex]
-        package let nextToCommit: LogIndex
+        /// Nil if only conflicting entries are at that index.
+        package let nextToCommit: LogIndex?
         /// That of the user's latest write, unless it was one of a batch.
         package let latestWrite: LogIndex?
     }
@@ -183,7 +184,14 @@ package final class Scene: Localizing {
             probed: nodes.compactMap { $0.check?.probed.index }.filter { $0 > 0 },
             resumed: nodes.compactMap { $0.repairProgress?.indexes.next },
             conflicting: nodes.compactMap { $0.log.conflict },
-            nextToCommit: committed + 1, latestWrite: cluster.latestSingleWrite)
+            nextToCommit: nextToCommit, latestWrite: cluster.latestSingleWrite)
+    }
+
+    private var nextToCommit: LogIndex? {
+        let index: LogIndex = committed + 1
+        let holders = nodes.filter { $0.log.knownRange?.contains(index) == true }
+        let hasOnlyConflicts: Bool = holders.allSatisfy { $0.log.conflict ?? .max <= index }
+        return hasOnlyConflicts && !holders.isEmpty ? nil : index
     }
 
     /// Who has acknowledged an entry that the newest leader has yet to commit; nil if there is no

@@ -261,8 +261,12 @@ struct LogGridTests {
                     reader.axis.column(of: index)?.isCell == true
                         && ruler.split(separator: " ").contains("\(index)")
                 }
+                let next = reader.table.scene.committed + 1
+                let canCommit = logs.contains {
+                    $0.knownRange?.contains(next) == true && $0.conflict ?? .max > next
+                }
                 let essential = [
-                    reader.table.scene.committed + 1, logs.compactMap(\.conflict).min(), held.max(),
+                    canCommit ? next : nil, logs.compactMap(\.conflict).min(), held.max(),
                 ]
                 try #require(
                     held.intersection(essential.compactMap(\.self)).isSubset(of: numbered),
