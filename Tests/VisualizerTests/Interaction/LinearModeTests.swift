@@ -1,11 +1,11 @@
-@testable import SideViews
 import Foundation
-import RaftSim
 import Narrators
+import RaftSim
 import TerminalUI
 import TestSupport
 import Testing
 
+@testable import SideViews
 @testable import Visualizer
 
 /// A linear-mode conversation whose piped transcript is stored as a snapshot.
@@ -250,8 +250,8 @@ struct LinearModeTests {
 
     @Test(
         "every name and key of an action has the same effect as in the UI, and is reported",
-        // Linear mode has no mouse.
-        arguments: sample(20, of: Action.allCases.filter { $0 != .mouse }))
+        // Linear mode has no mouse and no picture.
+        arguments: sample(20, of: Action.allCases.filter { $0 != .mouse && $0 != .picture }))
     func everyAction(action: Action) throws {
         let scene = ActionFixture.of(action)
         var start = try scene.model()

@@ -66,6 +66,12 @@ package struct CommentaryFormatter: Localizing {
         }
         if event.deletion != nil { return say("playback.deletesSome", ["node": event.node]) }
         if event.news.topic == .heldBack { return say("playback.holdsBack", ["node": event.node]) }
+        if event.news.topic == .refusesChange {
+            return say("playback.refusesChange", ["node": event.node])
+        }
+        if case .fact(.snapshot(.snapshotIgnored)) = event.kind {
+            return say("playback.ignoresSnapshot", ["node": event.node])
+        }
         if let leader = event.acceptedAppend?.leader {
             return say("playback.accepts", ["node": event.node, "leader": leader])
         }

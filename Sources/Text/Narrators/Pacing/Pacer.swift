@@ -26,6 +26,8 @@ package struct Pacer: Sendable {
     private var readingTimeLeft: Double = 0
     /// The second line that the previous sentence had. It needs no second reading.
     private var knownRemark: Remark?
+    /// Whether the latest sentence has lost its second line, which must be read anew if it returns.
+    private var hasRemarkLapsed = false
     private var lastActivity: VirtualTime?
     private var hasSettled: Bool
     /// Whether the last move was at a main event's instant. Another may then belong to that event,
@@ -126,10 +128,14 @@ package struct Pacer: Sendable {
         if isNew || move.contains(where: { $0.isActivity(under: rules) }) {
             lastActivity = move[0].time
         }
-        guard finding != .nothing else { return false }
+        guard finding != .nothing else {
+            if remark?.holds(in: history.world) == false { hasRemarkLapsed = true }
+            return false
+        }
         finder.completeLatest(in: history.world)
         if isNew {
-            knownRemark = remark
+            knownRemark = hasRemarkLapsed ? nil : remark
+            hasRemarkLapsed = false
             hasSettled = false
         }
         if isNew || finder.latest?.remark != remark { readingTimeLeft = readingTime }

@@ -207,9 +207,9 @@ package struct LinearApp: Sendable {
 
     /// Performs an action, as its key does on the screen.
     mutating func perform(_ action: Action, text: String) -> [String] {
-        if let reason = action.disabledReason(in: model) {
-            return [format.line(.error, "\(action.linearName): \(reason)")]
-        }
+        let reason: String? =
+            action == .picture ? l10n.say("linear.noPicture") : action.disabledReason(in: model)
+        if let reason { return [format.line(.error, "\(action.linearName): \(reason)")] }
         if action.row.isForPresenting, model.lessonState.presentation == nil {
             let reason = l10n.say("linear.nothingIsPresentedPresent")
             return [format.line(.error, "\(action.linearName): \(reason)")]

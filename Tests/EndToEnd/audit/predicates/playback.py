@@ -21,6 +21,8 @@ narrates("playback.deletesSome", "conflictTruncated", "node")
 narrates("playback.skips", "requestSkipped", "node")
 narrates("playback.accepts", "appendAccepted", "node leader")
 narrates("playback.holdsBack", "commitHeldBack", "node")
+narrates("playback.refusesChange", "changeRefused", "node")
+narrates("playback.ignoresSnapshot", "snapshotIgnored", "node")
 
 # The paused headline has these too, and is judged by the state that it describes.
 reports("headline.news.campaigns", "roleChanged", "node term", to="candidate")
