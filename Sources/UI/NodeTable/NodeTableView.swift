@@ -63,8 +63,7 @@ package struct NodeTableView: Picture {
             }
         }
         let selected: [NodeID] =
-            scene.selectedEnds + (around ?? []).prefix(1)
-            + [scene.selectedCandidate].compactMap(\.self)
+            scene.selectedEnds + [around?.first, scene.selectedCandidate].compactMap(\.self)
         let failed: [NodeID] = all.filter { scene[$0].failure != nil }
         let minorities = scene.sides.filter { 2 * $0.count <= all.count }.compactMap(\.first)
         let crashed = all.filter { !scene[$0].status.isUp }.prefix(count / 3)

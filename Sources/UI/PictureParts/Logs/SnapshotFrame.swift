@@ -82,7 +82,7 @@ package struct SnapshotWords {
     package var titles: [String] {
         let labels: [String] = format.labels
         guard progress.isOnItsWay, !progress.isInterrupted else { return labels }
-        return labels.prefix(1) + [format.name] + labels.suffix(1)
+        return [labels.first, format.name, labels.last].compactMap(\.self)
     }
 
     /// A box for each chunk, and their count.
