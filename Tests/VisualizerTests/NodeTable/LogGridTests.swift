@@ -230,7 +230,7 @@ struct LogGridTests {
     }
 
     @Test(
-        "random stories show the newest entry, and nearly always the next commit and first conflict",
+        "random stories show the newest entry, and mostly the next commit and the first conflict",
         .slow,
         arguments: [(80, 24, 55, 5), (120, 30, 70, 1), (160, 45, 95, 0)])
     func essentialEntries(width: Int, height: Int, leastPercent: Int, crowdedPercent: Int) throws {
