@@ -60,6 +60,10 @@ def test_linear_mode_advises_the_shell_for_an_export(program):
     assert all("raftarium export" in text and "no effect" not in text for text in said)
 
 
+def test_linear_mode_says_that_it_has_no_picture(program):
+    assert "linear mode has no picture" in program.run("--linear", input="Z\n").stdout
+
+
 def test_no_record_writes_nothing_and_reports_no_error(program, folder):
     state, keys = folder / "state", "run until leader\nexport notes.md\n"
     result = program.run("--linear", "--no-record", input=keys, RAFTARIUM_STATE_HOME=state)
