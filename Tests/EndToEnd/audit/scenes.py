@@ -91,6 +91,27 @@ def play_a_lost_write(player: Player) -> None:
     player.glance(1)
 
 
+def play_refusals_under_traffic(player: Player) -> None:
+    """n3 doesn't need the snapshot, and the second change comes while the first is pending."""
+    player.session.has_traffic = True
+    _do(player, "cluster nodes=3 seed=1 ordered=on", "workload clients=1", "campaign n1")
+    _do(player, "run 200ms", "snapshot n1", "run 60ms")
+    _do(player, "snapshot n1 to n3", "run 80ms")
+    _do(player, "change n1 l3", "change n1 l2", "run 60ms")
+
+
+def divide_a_pre_vote(player: Player) -> None:
+    """n2 has an entry that n3 lacks, so it refuses n3, long before n4 and n5 agree."""
+    _do(player, "cluster nodes=5 seed=1 prevote=on ordered=on", "campaign n1", "run 80ms")
+    player.partition({1, 2})
+    _do(player, "propose n1 put k1 1", "run 20ms", "crash n1")
+    player.heal()
+    _do(player, "link n3 -> n4 latency=30ms", "link n3 -> n5 latency=30ms", "timeout n3")
+    for _ in range(12):
+        player.do("run 3ms")
+        player.glance(3)
+
+
 def follow_the_labs_loop(player: Player) -> None:
     _elect(player, "tinykv engine=11")
     _do(player, "crash n3", "propose n1 put k1 1", "run until n1.commit == 7")
@@ -457,6 +478,12 @@ SCENES = {
     play_simultaneous_campaigns: {"playback.campaign", "playback.splitVote"},
     play_a_lost_write: {"playback.notLeader", "playback.deletes"},
     play_simultaneous_pre_votes: {"playback.preVote"},
+    play_refusals_under_traffic: {"playback.refusesChange", "playback.ignoresSnapshot"},
+    divide_a_pre_vote: {
+        "headline.preVoteInFlight",
+        "headline.preVoteRefused",
+        "fact.preVotesForAndAgainst",
+    },
     step_on_lossy_links: {"notice.unchanged"},
     step_without_nodes: {"notice.nothingHappens"},
     skip_the_last_changes: {"notice.stillChanging"},

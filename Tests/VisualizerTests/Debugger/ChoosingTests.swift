@@ -286,6 +286,19 @@ struct ChoosingTests {
         #expect(screen(of: model).text.contains(/n3→n1 +AppendEntries reply +term 2/))
     }
 
+    @Test("a late acknowledgment of chunks is not told as what the leader now knows")
+    func lateChunkAcknowledgment() throws {
+        let fallBehind = "3x:propose n1 put x @5KiB\n:propose n1 put y 2\n:run 40ms\n"
+        let sendSnapshot = ":compact n1 2\n:restart n3\n:run until transfers == 1\n"
+        var model = cluster(fallBehind + sendSnapshot + ":set pace=manual\n", options: "chunk=1KiB")
+        try deliver(1, 3, oldest: true, on: &model)
+        try deliver(1, 3, oldest: true, on: &model)
+        try deliver(3, 1, on: &model)
+        #expect(headline(model)[0] == "n1 receives n3's acknowledgment of 2 chunks")
+        try deliver(3, 1, on: &model)
+        #expect(headline(model)[0] == "n1 receives n3's acknowledgment of 1 chunk")
+    }
+
     // MARK: The mouse
 
     @Test("a right-click opens the menu of a node or a message below the picture")
