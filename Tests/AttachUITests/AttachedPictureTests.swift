@@ -1,7 +1,11 @@
+import AttachCore
+import AttachUI
+import Narrators
 import RaftSim
 import TerminalUI
 import Testing
 
+@testable import Exports
 @testable import Visualizer
 
 @Suite("What the screen shows of attached code")
@@ -77,6 +81,37 @@ struct AttachedPictureTests {
         let finding = try #require(screen.model.world.stoppingFinding)
         let notice = try #require(screen.model.input.notice)
         #expect(notice.text.contains("to rebuild") && !notice.text.contains(finding.says))
+    }
+
+    /// The recording of a double vote, and the first words of its finding.
+    private func savedFailure() throws -> (ExportSource, opening: String) {
+        let schedule = try ScheduleParser.schedule(
+            AttachedScreen.doubleVote, defaultSetup: AttachSetup())
+        let text = AttachRecording.text(
+            of: schedule, on: ToyRaft([.forgetsVote]), ignoring: [], Localizer())
+        let script = try ExportSource(try open(try #require(text)))
+        let caption = try #require(script.pages.last?.sentences.first)
+        return (script, String(caption.prefix(20)))
+    }
+
+    @Test("an exported screen and a ladder tell a failure once", arguments: [true, false])
+    func exportedFailure(hasCaptions: Bool) throws {
+        let (script, opening) = try savedFailure()
+        var settings = ScreenAnimation.Settings()
+        settings.hasCaptions = hasCaptions
+        let frame = ScreenAnimation.lastFrame(script, span: script.whole, settings: settings).text
+        let aboveHistory = frame.split(separator: "\n").prefix { !$0.contains("History") }
+        #expect(aboveHistory.count { $0.contains(opening) } == 1, "\(frame)")
+        let ladder = LadderSVG(theme: .plain, detail: .story, hasCaptions: hasCaptions)
+        #expect(ladder.svg(script, span: script.whole).ranges(of: ">" + opening).count == 1)
+    }
+
+    @Test("a web page leaves a failure's sentence to its caption")
+    func failureOnWebPage() throws {
+        let (script, opening) = try savedFailure()
+        let page = HTMLPage.html(script, span: script.whole, name: "", dark: .plain, light: .plain)
+        #expect(page.ranges(of: ">" + opening).count == 1)
+        #expect(page.contains(#""headline":"RULE VIOLATED""#))
     }
 
     @Test("a reply from an earlier election is not counted")

@@ -12,6 +12,7 @@ struct PageCamera {
     /// Whether the captions want the ring on the way to the next page.
     private var leadsToRing: Bool
     private let fixedPicture: PictureKind?
+    private let showsCaptions: Bool
 
     /// The model to draw. Between two pages with the same view, that view stays.
     var picture: Model {
@@ -27,6 +28,7 @@ struct PageCamera {
         pages = script.pages
         leadsToRing = pages.leadsToRing(at: 0)
         fixedPicture = settings.picture
+        showsCaptions = settings.hasCaptions
         var history: History = script.history
         history.go(to: ExactPlace(span.start, later: span.later))
         model = Model(
@@ -62,11 +64,14 @@ struct PageCamera {
         model.highlightChanges()
         model.enter(page)
         if page.captions.isEmpty, leadsToRing { model.show(picture: .ring) }
-        if !page.captions.isEmpty {
-            model.lessonState.exportedPage = leadsToQuestion(page) ? .question : .caption
-        }
+        if !page.captions.isEmpty { model.lessonState.exportedPage = kind(of: page) }
         isOnPage = true
         lookAhead(from: page)
+    }
+
+    private func kind(of page: ScriptPage) -> LessonState.ExportedPage {
+        if leadsToQuestion(page) { return .question }
+        return showsCaptions && page.tellsFinding(of: model.world) ? .finding : .caption
     }
 
     private mutating func lookAhead(from page: ScriptPage) {

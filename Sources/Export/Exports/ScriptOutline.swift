@@ -22,6 +22,8 @@ struct ScriptOutline {
         let step: Int
         /// The role of each node at that moment.
         let roles: [Role?]
+        /// The finding that has stopped attached code by then.
+        let finding: String?
     }
 
     /// What the observer receives, in order, while the timeline is built.
@@ -127,7 +129,8 @@ struct ScriptOutline {
     ) {
         let item = Item(
             content: content, event: events.endIndex, step: world.steps,
-            roles: world.nodes.map { $0.isUp ? NodeState($0).role ?? .follower : nil })
+            roles: world.nodes.map { $0.isUp ? NodeState($0).role ?? .follower : nil },
+            finding: world.stoppingFinding?.says)
         items.append(item)
         observe(.item(item, world), self)
     }

@@ -66,6 +66,7 @@ package final class Scene: Localizing {
     /// Whether it is a lesson's page with a `focus`. That has less in it, and spells more out.
     package var isFocused: Bool { viewpoint.page != nil }
     package var pageHeadline: String? { viewpoint.page?.focus.headline }
+    package var isFindingInCaption: Bool { viewpoint.isFindingInCaption }
     package var hasProgress: Bool { viewpoint.hasProgress }
     /// Whether the cluster is playing.
     package var isMoving: Bool { viewpoint.isMoving }

@@ -25,6 +25,8 @@ package struct Viewpoint {
     package var isMoving = false
     /// Whether the class has been asked something. Hints at what comes next are then hidden.
     package var hasOpenQuestion = false
+    /// Whether the text beside the picture has the finding that has stopped attached code.
+    package var isFindingInCaption = false
     /// Whether it may say whose election timer expires first, or lets the class guess.
     package var revealsNextElection = true
     /// False for a picture that has only the logs.

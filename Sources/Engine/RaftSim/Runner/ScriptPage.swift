@@ -22,6 +22,12 @@ package struct ScriptPage: Hashable, Sendable {
         lines.compactMap { if case .say(let text) = $0.narration { text } else { nil } }
     }
 
+    /// Whether a caption has the finding that has stopped attached code, as in a saved failure.
+    package func tellsFinding(of world: Simulation) -> Bool {
+        guard let finding = world.stoppingFinding else { return false }
+        return sentences.contains { $0.hasPrefix(finding.says) }
+    }
+
     package var question: Question? {
         guard case .ask(let text, let answer)? = captions.last?.narration else { return nil }
         return Question(text: text, answer: answer)

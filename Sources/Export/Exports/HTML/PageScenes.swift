@@ -60,6 +60,7 @@ struct PageScenes {
             append(Scene(history, viewpoint, l10n, .unicode), of: history.world, stop: move.stop)
         }
         moves = []
+        viewpoint.isFindingInCaption = page?.tellsFinding(of: world) == true
         var lost: [LostMessage] = []
         if let page {
             history.go(to: page.moment)

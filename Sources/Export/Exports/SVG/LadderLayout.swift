@@ -174,9 +174,11 @@ struct LadderLayout {
         guard hasCaptions, case .page(let page) = item.content else { return [] }
         // Captions are bold, which takes about a sixth more room. An answer repeats its question.
         let columns: Int = textColumns * 5 / 6
-        return ExportCaption.all(of: page).filter { $0.kind != .question }.flatMap {
-            TextMetrics.wrap($0.text, columns: columns)
+        let texts: [String] = ExportCaption.all(of: page).filter { $0.kind != .question }.map {
+            // A saved failure's caption begins with the sentence of the row above it.
+            String($0.text.trimmingPrefix(item.finding ?? "")).trimmed
         }
+        return texts.filter { !$0.isEmpty }.flatMap { TextMetrics.wrap($0, columns: columns) }
     }
 
     private mutating func note(_ item: ScriptOutline.Item, after position: Int) -> Int {

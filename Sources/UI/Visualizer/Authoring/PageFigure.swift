@@ -119,7 +119,7 @@ extension Model {
     fileprivate var headlineInFigure: Headline? {
         let hasOwnHeadline: Bool = focusedPage?.focus.headline != nil || input.overlay != nil
         guard preferences.hasHeadlines, !hasOpenQuestion, !hasOwnHeadline,
-            headlineSubject == .thisStep, !isFindingInCaption
+            headlineSubject == .thisStep, lessonState.exportedPage != .finding
         else { return nil }
         return headline(l10n, tellsNext: false)
     }

@@ -6,7 +6,11 @@ import TerminalUI
 
 /// Everything that teaches: the presented script, lessons, exercises and the tour.
 package struct LessonState: Sendable {
-    package enum ExportedPage: Sendable { case caption, question }
+    package enum ExportedPage: Sendable {
+        case caption, question
+        /// A caption with the finding that has stopped attached code, as in a saved failure.
+        case finding
+    }
 
     /// What an export has put beside the screen; nil between its pages.
     package var exportedPage: ExportedPage?

@@ -230,12 +230,6 @@ extension Model {
 
     var isAtLessonEnd: Bool { lessonState.isAtLessonEnd(in: history) }
 
-    /// Whether a caption has the finding that has stopped attached code, as in a saved failure.
-    var isFindingInCaption: Bool {
-        guard let finding = world.stoppingFinding else { return false }
-        return captions.contains { $0.text.hasPrefix(finding.says) }
-    }
-
     /// The captions for the current moment.
     var captions: [CaptionView.Piece] {
         if let tour = lessonState.shownTour {

@@ -66,12 +66,12 @@ struct HeadlineView: View {
     }
 
     /// Below an exported caption, old news would seem to be about it. Below a question, any
-    /// headline may give away the answer.
+    /// headline may give away the answer. A finding would be told twice.
     private var misleadsReader: Bool {
         switch model.lessonState.exportedPage {
         case nil: false
-        case .question: true
-        case .caption: model.headlineSubject == .earlierStep || model.isFindingInCaption
+        case .question, .finding: true
+        case .caption: model.headlineSubject == .earlierStep
         }
     }
 

@@ -101,6 +101,11 @@ struct DiagramHeadline {
 
     init(_ scene: Scene, of world: Simulation) {
         let l10n = scene.l10n
+        guard !scene.isFindingInCaption else {
+            text = l10n.say("seen.ruleBroken")
+            detail = nil
+            return
+        }
         guard !world.verdict.isStopped else {
             let headline = HeadlineFormatter(l10n).headline(of: world, Window<Event>())
             text = headline.text
