@@ -128,4 +128,5 @@ def test_scenes_show_their_templates(report: Report) -> None:
 
 @pytest.mark.long
 def test_every_template_with_a_predicate_is_judged(report: Report) -> None:
-    assert sorted(set(PREDICATES) - set(report.judged)) == []
+    unjudged = sorted(set(PREDICATES) - set(report.judged))
+    assert not unjudged, "these need a scene: " + ", ".join(unjudged)

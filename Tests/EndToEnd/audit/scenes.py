@@ -216,6 +216,33 @@ def replicate_a_burst(player: Player) -> None:
     player.picture()
 
 
+def repair_in_a_crowd(player: Player, rules: str = "default", wait_ms: int = 42) -> None:
+    """Each row has one line, which nextIndex shares with the consistency check."""
+    _do(player, f"cluster nodes=9 seed=1 rules={rules} ordered=on", "campaign n1", "run 40ms")
+    player.isolate(1)
+    player.propose(1)
+    _do(player, "campaign n2", "run 40ms")
+    player.propose(2, 3)
+    _do(player, "run 40ms", "campaign n3", "run 40ms")
+    player.heal()
+    player.do(f"run {wait_ms}ms")
+    player.picture()
+
+
+def repair_in_the_labs_crowd(player: Player) -> None:
+    repair_in_a_crowd(player, "tinykv", wait_ms=51)
+
+
+def reunite_three_leaders(player: Player) -> None:
+    _do(player, "cluster nodes=5 seed=1 ordered=on timeouts=manual")
+    for id in (1, 2):
+        _do(player, f"campaign n{id}", "run 40ms")
+        player.isolate(id)
+    _do(player, "campaign n3", "run 40ms")
+    player.heal()
+    player.glance(3)
+
+
 def draw_a_repair(player: Player) -> None:
     """n1 is a stale leader when n3, which has a longer log, starts to lead."""
     _elect(player, "paper")
@@ -515,6 +542,9 @@ SCENES = {
         *("rows.nothingFrom", "rows.noLink", "rows.nothingTo", "rows.idle", "rows.diskFull"),
     },
     replicate_a_burst: {"grid.chunks", "snapshot.label.from"},
+    repair_in_a_crowd: {"wire.onlyNext"},
+    repair_in_the_labs_crowd: {"wire.labOnlyNext"},
+    reunite_three_leaders: {"headline.areStale"},
     draw_a_repair: {"wire.progress", "probe.missing"},
     pass_a_pre_vote: {"tally.passed"},
     crash_with_many_batches: {"disk.inMemory", "disk.batches", "disk.moreBatches"},

@@ -44,6 +44,13 @@ struct RequestChartTests {
         #expect(outline(try chart(commands)) == expected)
     }
 
+    @Test("a leader that commits and steps down in one step is still the one that has committed")
+    func lastCommit() throws {
+        let busy = "disk n1 latency=15ms; propose n1 put y 3; run 3ms"
+        let chart = try chart("\(Self.copied); \(busy); campaign n2; run 200ms")
+        #expect(outline(chart) == "✓1 ✓1 ✓1 ✓1 ✓1 ✓1")
+    }
+
     @Test(
         "after a follower has forwarded it",
         arguments: [

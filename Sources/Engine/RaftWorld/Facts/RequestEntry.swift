@@ -50,6 +50,10 @@ extension Simulation {
     /// The leader that has committed an entry; nil if none is known to have.
     package func committer(of entry: Position) -> NodeID? {
         guard case .committed(let term) = fate(of: entry) else { return nil }
+        // A leader can commit and step down in one step, so its term may be its successor's.
+        if let record = checker.ledger.record(at: entry.index), record.entryTerm == entry.term {
+            return record.committer
+        }
         return checker.leaders.leader(of: term)
     }
 

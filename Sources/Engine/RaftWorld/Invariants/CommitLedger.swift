@@ -6,7 +6,9 @@ struct CommitLedger: Sendable {
     struct Record: Sendable {
         /// The term in which a leader received the entry.
         var entryTerm: Term
-        /// The term of the first node that committed the entry.
+        /// The first node that committed the entry.
+        var committer: NodeID
+        /// That node's term at the end of the step.
         var committedIn: Term
         /// The digest of the log up to the entry.
         var digest: UInt64

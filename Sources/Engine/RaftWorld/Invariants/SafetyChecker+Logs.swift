@@ -178,8 +178,8 @@ extension SafetyChecker {
             reference.apply(log[index].payload, at: Position(index: index, term: entryTerm))
             ledger.append(
                 CommitLedger.Record(
-                    entryTerm: entryTerm, committedIn: term, digest: digest,
-                    state: reference.digest))
+                    entryTerm: entryTerm, committer: NodeID(server + 1), committedIn: term,
+                    digest: digest, state: reference.digest))
         }
         return nil
     }

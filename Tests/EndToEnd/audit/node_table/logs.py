@@ -160,11 +160,15 @@ def _bare_cell(band: Band, x: int, ruler: str) -> tuple[Cell, int] | None:
     # Marks may cover the lower teeth, but never the upper ones.
     has_upper_teeth = "▖" in band.top
     rows_of_teeth = re.finditer("[▖▘]+", band.top if has_upper_teeth else band.base)
-    teeth = [each for each in rows_of_teeth if each.start() < end and start < each.end()]
+
+    def first_column(row: re.Match[str]) -> int:
+        """The mark of nextIndex may cover the first teeth."""
+        is_covered = not has_upper_teeth and band.base.endswith("next", 0, row.start())
+        return row.start() - is_covered
+
+    teeth = [each for each in rows_of_teeth if first_column(each) < end and start < each.end()]
     if teeth:
-        # The mark of nextIndex may cover the first teeth.
-        is_covered = not has_upper_teeth and band.base.endswith("next", 0, teeth[0].start())
-        start, end = max(x, min(start, teeth[0].start() - is_covered)), teeth[0].end()
+        start, end = max(x, min(start, first_column(teeth[0]))), teeth[0].end()
     is_fold = bool(teeth or match["count"] or match["ellipsis"] or match["oldest"])
     is_adjacent = start - x <= (4 if is_fold else 3)
     has_edge = LOWER_EDGE.search(band.base[start:end]) or REPAIR_MARK.search(band.base)

@@ -92,7 +92,8 @@ def _events_at_its_time(s: Sentence, kind: str, truth: Truth) -> list[Record]:
     if failure := s.enclosing("why.failsTrial"):
         return matching(trial(failure["id"], truth), kind=kind)
     if s.answer.question == "forecast":
-        steps = s.answer.sentences[-1].line.step - truth.now.step
+        # A campaign's line comes when its requests leave, which may be after a later step's line.
+        steps = max(each.line.step or 0 for each in s.answer.sentences) - truth.now.step
         return matching(truth.replay(f"step {steps} event"), kind=kind, step=step)
     if quotation := s.enclosing(*QUOTATIONS, "why.check.either"):
         return truth.history.at(quotation["step"], kind=kind)
