@@ -5,6 +5,9 @@ import Testing
 
 @testable import Exports
 
+/// On macOS, Foundation has a `Point` too.
+private typealias Point = TerminalUI.Point
+
 @Suite("Discs and dots in SVG")
 struct RoundShapeTests {
     private static let size = Size(width: 120, height: 36)
