@@ -378,6 +378,10 @@ def skip_the_last_changes(player: Player) -> None:
     _try_to_step(player, "propose n1 put k1 1", "run until answered == 1", key="c")
 
 
+def list_the_messages(player: Player) -> None:
+    _try_to_step(player, "propose n1 put k1 1", "run 3ms", key="messages")
+
+
 def remove_the_leader(player: Player) -> None:
     _do(player, "cluster nodes=3 seed=1 stepdown=on", "campaign n1", "run 40ms", "change n1 r1")
     _watch(player, 1, 30)
@@ -514,6 +518,7 @@ SCENES = {
     step_on_lossy_links: {"notice.unchanged"},
     step_without_nodes: {"notice.nothingHappens"},
     skip_the_last_changes: {"notice.stillChanging"},
+    list_the_messages: {"linear.arrivesIn"},
     remove_the_leader: {"headline.news.lostVote"},
     isolate_the_leader: {"headline.news.unheard"},
     forward_to_a_crashed_leader: {"event.forwardLost"},
