@@ -5,7 +5,7 @@ import shutil
 
 import pytest
 from minikv_variants import edit
-from support import Pane, quoted, write
+from support import Pane, quoted, wait_for, write
 from test_attach_mit import LAB, attach, search_path  # noqa: F401
 
 pytestmark = pytest.mark.cpu
@@ -64,3 +64,22 @@ def test_trouble_with_the_editor_is_reported(program, search_path, folder, edito
         pane.until("goroutine", seconds=60)
         pane.press("C-e")
         pane.until(message)
+
+
+@pytest.mark.parametrize("key", ["C-c", "C-\\"])
+def test_a_key_that_ends_the_editor_leaves_the_session_running(program, search_path, folder, key):  # noqa: F811
+    started = folder / "started"
+    editor = write(folder / "editor", f"#!/bin/sh\n: > {quoted(started)}\nexec sleep 60\n")
+    editor.chmod(0o755)
+    with Pane(80, 24, folder) as pane:
+        pane.enter("ulimit -c 0")
+        pane.run(quoted("env", f"PATH={search_path}", f"VISUAL={editor}", program, "attach", LAB))
+        pane.until(r"paused \d", seconds=600)
+        pane.press("Escape", "#")
+        pane.until("goroutine", seconds=60)
+        pane.press("C-e")
+        wait_for(started.exists, "the editor never started")
+        pane.press(key)
+        pane.until(r"paused \d")
+        pane.press("q")
+        pane.until("exit=0")

@@ -229,6 +229,19 @@ struct SnapshotPictureTests {
         #expect(sentences.contains { $0.hasPrefix("n1 keeps its nextIndex after n3 rejects") })
     }
 
+    @Test("the truncated range comes before the entries, also in a log that ends early")
+    func truncatedRangeFirst() throws {
+        let writes = String(repeating: "propose n1 put x 1\n", count: 30)
+        let script: String =
+            "cluster nodes=5 rules=tinykv gc-limit=99 election=1000\ncampaign n1\nrun 50ms\n"
+            + "isolate n5\n\(writes)run 200ms"
+        let model: Model = modelAfter(script, size: Size(width: 80, height: 24), layout: .rows)
+        for node in 1...5 {
+            let band: String = try model.band(of: node)
+            #expect(band.contains(/(term \d|voted n\d)[ ▐░]+1–5/), "\(band)")
+        }
+    }
+
     @Test("a log that starts out truncated is not called uncompacted")
     func initialTruncation() throws {
         let model: Model = try StoreScene.model(

@@ -136,6 +136,39 @@ struct TableTruthTests {
             band.contains("t12") && band.contains(/\ba +b\b/) && !band.contains("no…"), "\(band)")
     }
 
+    @Test("at 80x24, a conflict has its command beside a longer log")
+    func conflictBesideLongerLog() throws {
+        let model = model(
+            "cluster nodes=5 election=1000; campaign n3; run 50ms; propose n3 put a 1; "
+                + "propose n3 put b 1; run 100ms; partition n1 n3; propose n3 put c 1; "
+                + "campaign n2; run 50ms; propose n2 put d 1; run 60ms")
+        let band: String = try model.band(of: 1)
+        #expect(band.contains("t1!") && band.contains("c=1"), "\(band)")
+    }
+
+    @Test("a one-way cut and a command that was forwarded over it each have their whole label")
+    func cutAndForward() throws {
+        let model = model(
+            "cluster nodes=3; campaign n2; run 50ms; cut n1 -> n2; propose n1 put x 1; run 30ms",
+            width: 100, height: 30)
+        #expect(try model.note(of: 1) == "nothing to n2 forwarded to n2")
+    }
+
+    @Test("a rejection in flight is drawn, although its sender still has a client's request")
+    func rejectionAfterRequest() throws {
+        var model = model(
+            "cluster nodes=3 rules=paper ordered=on election=1000; campaign n2; run 50ms; "
+                + "propose n2 put x 1; run 100ms; isolate n2; propose n2 put x 2; campaign n1; "
+                + "run 50ms; propose n1 put y 4; propose n1 put y 5; run 100ms; crash n1; heal; "
+                + "campaign n3; run until leader == n3")
+        func isRejecting() -> Bool {
+            model.world.network.flights.contains { $0.message.reject }
+        }
+        for _ in 0..<10 where !isRejecting() { press("s", on: &model) }
+        try #require(isRejecting())
+        #expect(try model.wire(of: 2).contains("◄ no"))
+    }
+
     @Test("a conflict keeps its command in a row of one line")
     func conflictInOneLine() throws {
         let model = model(

@@ -138,6 +138,33 @@ struct PlaybackTests {
         #expect(viewer.model.playback.tempo.doublings == 0)
     }
 
+    @Test("while every log is empty, the legend explains no entries")
+    func legendOfFirstElection() throws {
+        var viewer = try Viewer(Self.fresh)
+        viewer.model.handle(.resize(Size(width: 200, height: 50)))
+        viewer.watch(for: 30) { !$0.world.network.flights.isEmpty }
+        try #require(!viewer.model.world.network.flights.isEmpty)
+        let names: Rect = try #require(viewer.model.layout).viewNames
+        let row: String = screen(of: viewer.model).text(in: names)
+        #expect(!row.contains(/committed|memory|compacted|snapshot/), "\(row)")
+    }
+
+    @Test("heartbeats don't make the legend blink")
+    func legendWhenIdle() throws {
+        var viewer = try Viewer(Self.led + "propose leader put x 1\nrun 1s")
+        viewer.model.handle(.resize(Size(width: 120, height: 36)))
+        var rows: Set<String> = []
+        var areMessagesInFlight: Set<Bool> = []
+        for _ in 0..<60 {
+            viewer.watch(for: 2 * Viewer.frame)
+            let names: Rect = try #require(viewer.model.layout).viewNames
+            rows.insert(screen(of: viewer.model).text(in: names))
+            areMessagesInFlight.insert(!viewer.model.world.network.flights.isEmpty)
+        }
+        try #require(areMessagesInFlight == [true, false])
+        #expect(rows.count == 1, "\(rows)")
+    }
+
     @Test("the legend holds still while playing, and pausing brings the second line back")
     func legendAndPause() throws {
         var viewer = try Viewer(Self.led + "propose leader put x 1")
