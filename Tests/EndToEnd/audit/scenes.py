@@ -216,15 +216,20 @@ def replicate_a_burst(player: Player) -> None:
     player.picture()
 
 
-def repair_in_a_crowd(player: Player, rules: str = "default", wait_ms: int = 42) -> None:
-    """Each row has one line, which nextIndex shares with the consistency check."""
-    _do(player, f"cluster nodes=9 seed=1 rules={rules} ordered=on", "campaign n1", "run 40ms")
+def _start_a_repair(player: Player) -> None:
+    """n1 is a stale leader when n3, which has a longer log, starts to lead."""
     player.isolate(1)
     player.propose(1)
     _do(player, "campaign n2", "run 40ms")
     player.propose(2, 3)
     _do(player, "run 40ms", "campaign n3", "run 40ms")
     player.heal()
+
+
+def repair_in_a_crowd(player: Player, rules: str = "default", wait_ms: int = 42) -> None:
+    """Each row has one line, which nextIndex shares with the consistency check."""
+    _do(player, f"cluster nodes=9 seed=1 rules={rules} ordered=on", "campaign n1", "run 40ms")
+    _start_a_repair(player)
     player.do(f"run {wait_ms}ms")
     player.picture()
 
@@ -244,14 +249,8 @@ def reunite_three_leaders(player: Player) -> None:
 
 
 def draw_a_repair(player: Player) -> None:
-    """n1 is a stale leader when n3, which has a longer log, starts to lead."""
     _elect(player, "paper")
-    player.isolate(1)
-    player.propose(1)
-    _do(player, "campaign n2", "run 40ms")
-    player.propose(2, 3)
-    _do(player, "run 40ms", "campaign n3", "run 40ms")
-    player.heal()
+    _start_a_repair(player)
     for _ in range(4):
         player.do("run 10ms")
         player.picture()

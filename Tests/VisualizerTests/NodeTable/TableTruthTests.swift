@@ -154,7 +154,7 @@ struct TableTruthTests {
         #expect(try model.note(of: 1) == "nothing to n2 forwarded to n2")
     }
 
-    @Test("a rejection in flight is drawn, although its sender still has a client's request")
+    @Test("a rejection in flight is drawn at a former leader that had a client's request")
     func rejectionAfterRequest() throws {
         var model = model(
             "cluster nodes=3 rules=paper ordered=on election=1000; campaign n2; run 50ms; "

@@ -141,8 +141,7 @@ def has_left_the_role(s: Sentence, truth: Truth) -> bool:
     return old.role != awaited_as.get(message["type"], "leader")
 
 
-# No known delivery loses a term without a reason, so `received.losesTerm` has no scene to judge.
-@claim("received.andLosesTerm")
+@claim("received.losesTerm", "received.andLosesTerm")
 def term_has_no_winner(s: Sentence, truth: Truth) -> bool:
     return s["term"] not in truth.history.winners
 
