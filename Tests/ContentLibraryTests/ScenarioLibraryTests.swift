@@ -20,7 +20,7 @@ struct ScenarioLibraryTests {
         arguments: ScenarioLibrary.all)
     func form(_ scenario: Scenario) {
         let lines = scenario.text.split(separator: "\n", omittingEmptySubsequences: false)
-        #expect(lines.first == "raftarium 1")
+        #expect(lines.first == "raftarium 2")
         #expect(lines.count { $0.hasPrefix("title ") } == 1)
         #expect(lines.count { $0.hasPrefix("cluster ") } == 1)
         #expect(scenario.title != scenario.name)

@@ -44,7 +44,7 @@ def test_every_lesson_verifies(program):
     assert program.run("verify", "--all").code == 0
 
 
-@pytest.mark.parametrize("rules", ["default", "tinykv engine=11"])
+@pytest.mark.parametrize("rules", ["default", "tinykv engine=12"])
 def test_a_crash_at_any_write_is_safe(program, rules):
     [script] = ROOT.glob("Tests/**/CrashSweep.raft")
     text = script.read_text().replace("\ncluster ", f"\ncluster rules={rules} ")

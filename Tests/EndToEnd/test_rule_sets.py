@@ -45,6 +45,19 @@ def test_unknown_name_lists_the_rule_sets(program):
 
 
 def test_a_written_script_on_an_earlier_engine_is_not_called_a_recording(program, folder):
-    text = SCRIPT.replace("run until", '@1 say "Nobody leads."\nrun until')
-    output = program.output("run", write(folder / "script.raft", text))
-    assert "runs on engine 1" in output and "recorded" not in output
+    script = write(folder / "script.raft", SCRIPT.replace("nodes=3", "nodes=3 rules=tinykv"))
+    output = program.output("run", script)
+    assert "runs on engine 10" in output and "recorded" not in output
+    assert "runs on engine" not in program.output("run", script, "--rules", "tinykv")
+
+
+@pytest.mark.parametrize("version", [1, 2])
+def test_resuming_a_script_keeps_its_course_and_its_file(program, folder, version):
+    text = f"raftarium {version}\ncluster nodes=3 rules=tinykv\nrun 1s\n"
+    script = write(folder / "script.raft", text)
+    output = program.output("resume", script, "--linear", input="x\nrun 1s\n")
+    assert "continues in a new recording" in output
+    assert script.read_text() == text
+    engine = {1: "engine=10", 2: "engine=12"}[version]
+    assert engine in program.output("fmt", "last")
+    program.output("verify", "last")

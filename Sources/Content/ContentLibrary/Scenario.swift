@@ -71,13 +71,6 @@ extension String {
 }
 
 extension Scenario {
-    /// The scenario that has a lab test's chapter: this one, or the one that the chapter moved to
-    /// when a long lesson was split. This keeps older commands working.
-    package func holding(_ chapter: String?) -> Scenario {
-        guard let chapter, chapter.hasPrefix("Test"), !marks.contains(chapter) else { return self }
-        return ScenarioLibrary.all.first { $0.marks.contains(chapter) } ?? self
-    }
-
     func entry(in list: ScenarioGroup) -> HelpEntry {
         var tests: [String] = []
         var (questions, sentences): ([String], [String]) = ([], [])

@@ -17,11 +17,16 @@ package enum RuleSet: String, Hashable, Sendable, CaseIterable {
         var switches = firstSwitches
         if engine.hasRefinedRuleSets { switches.mask |= refinedSwitches.mask }
         if engine.followsTinyKVLoop { switches.mask |= switchesOfTinyKVLoop.mask }
+        if engine.receivesStaleSnapshots { switches.mask |= switchesOfTinyKVTransport.mask }
         return switches
     }
 
     private var switchesOfTinyKVLoop: RuleSwitches {
         self == .tinykv ? [.redirects, .commitSynced, .answersAtApply, .loopAwaitsLoad] : []
+    }
+
+    private var switchesOfTinyKVTransport: RuleSwitches {
+        self == .tinykv ? [.staleSnapshotsReceived] : []
     }
 
     private var refinedSwitches: RuleSwitches {
@@ -101,6 +106,8 @@ package enum RuleSet: String, Hashable, Sendable, CaseIterable {
     case answersAtApply
     /// The ready loop waits for a snapshot's data, which is written together with its indexes.
     case loopAwaitsLoad
+    /// The transport doesn't ask Raft whether a snapshot is stale, and so receives all of it.
+    case staleSnapshotsReceived
 }
 
 /// The switches that are on, as a bit mask.

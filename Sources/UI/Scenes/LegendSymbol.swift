@@ -37,7 +37,7 @@ package enum LegendSymbol: String, CaseIterable {
 
     /// What a symbol means: a sentence for help, then shorter forms for the legend.
     package func meanings(_ l10n: Localizer) -> [String] {
-        let forms = l10n.forms(.member(keyName, of: "legend"))
+        let forms = l10n.forms(.member(rawValue, of: "legend"))
         guard l10n.wording != .paper else { return forms }
         return switch self {
         case .probe: [forms[0], l10n.say("probe.inCode")]
@@ -45,19 +45,6 @@ package enum LegendSymbol: String, CaseIterable {
         case .matchIndex: [forms[0], "Match"]
         case .nextIndex: [forms[0], "Next"]
         default: forms
-        }
-    }
-
-    /// The keys that these are named after are retired, because they describe another look.
-    private var keyName: String {
-        switch self {
-        case .stored: "hollow"
-        case .folded: "fold"
-        case .inFlight: "arriving"
-        case .timer: "timerEdge"
-        case .acknowledged: "marks"
-        case .message: "packet"
-        default: rawValue
         }
     }
 }

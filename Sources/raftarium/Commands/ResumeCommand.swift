@@ -37,6 +37,13 @@ struct ResumeCommand: ParsableCommand {
             ))
     }
 
+    /// Opens a handwritten script at its end, and leaves its file as it is.
+    private func continueInNewRecording(after script: URL) throws {
+        var watch = try WatchCommand.parse(["--end", script.path])
+        watch.appearance = appearance
+        try watch.run(resumingWith: say("cli.resume.script", ["name": script.lastPathComponent]))
+    }
+
     private func resumeRecording(_ path: String?, in folder: StateFolder) throws {
         let named = path.map { URL(fileURLWithPath: ScriptSource.path(of: $0)) }
         let empty = path == nil ? Array(folder.recordingsByAge().prefix(while: \.isEmptyFile)) : []
@@ -47,8 +54,8 @@ struct ResumeCommand: ParsableCommand {
         // Locked before it is read, so that nobody writes meanwhile.
         let locked = RecordingFile(existing: url)
         let file = locked?.writeError == nil ? locked : nil
-        // Appending to the script makes it a recording, which is how it will be read next time.
-        let source = try ScriptSource.load(url.path).asRecording
+        let source = try ScriptSource.load(url.path)
+        guard source.hasFixedEngine else { return try continueInNewRecording(after: url) }
         var walkthrough = try source.run(isLimited: false)
         try source.checkCluster(walkthrough.runner)
         if file != nil, source.unfinishedLine != nil {

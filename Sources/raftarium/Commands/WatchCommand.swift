@@ -132,7 +132,7 @@ struct WatchCommand: ParsableCommand, ValidatedCommand {
             runner.beginRecord()
             return Model(runner: runner, otherwise: setup)
         }
-        let loaded = try ScriptSource.load(source, chapter: from, others: Raftarium.commandNames)
+        let loaded = try ScriptSource.load(source, others: Raftarium.commandNames)
         var script = try loaded.running(under: rules)
         // A lesson keeps its own rule set if its checks fail under the one that was asked for.
         if loaded.lessonName != nil, rules != nil,

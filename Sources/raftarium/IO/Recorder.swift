@@ -21,13 +21,13 @@ final class Recorder {
     /// Called with the file of each recording that begins.
     var didBegin: (URL) -> Void = { _ in }
 
-    private static let firstLine = "\(SessionLine(.format(version: Session.formatVersion)))"
+    private static let firstLine = "\(Command.header)"
     /// The second line of every recording: which program made it.
     private static let signature = "# recorded by \(Raftarium.version)\n"
 
     /// Whether a recorder wrote the script, in which case a line without a newline is unfinished.
     static func wrote(_ text: [UInt8]) -> Bool {
-        text.starts(with: SessionParser.recordingStart.utf8)
+        SessionParser.isRecording(text)
     }
 
     /// The version that recorded a script, if it is newer than this program.

@@ -34,18 +34,15 @@ struct ScriptSource {
     }
 
     /// Reads and parses a script.
-    /// - Parameters:
-    ///   - chapter: a mark in the script. A lab test is also found under its former lesson's name.
-    ///   - others: words that could have been meant instead of a file, such as subcommands.
+    /// - Parameter others: words that could have been meant instead of a file, such as subcommands.
     /// - Throws: `ExitCode(2)` after printing every error.
     static func load(
-        _ name: String, chapter: String? = nil, others: [String] = [],
-        admitsAbsentNodes: Bool = false
+        _ name: String, others: [String] = [], admitsAbsentNodes: Bool = false
     ) throws -> ScriptSource {
         let name = path(of: name)
         // A folder, such as an exported site, doesn't hide the lesson that it is named after.
         if !TextFile.isRegular(name), let scenario = ScenarioLibrary.named(name) {
-            return try ScriptSource(scenario.holding(chapter))
+            return try ScriptSource(scenario)
         }
         if !FileManager.default.fileExists(atPath: name), name != "-" {
             if name == newest {
@@ -74,9 +71,7 @@ struct ScriptSource {
 
     /// The default cluster, which the screen opens with.
     static func playground() throws -> ScriptSource {
-        let commands: [Command] = [
-            .format(version: Session.formatVersion), .cluster(ClusterPlan(ClusterSetup())),
-        ]
+        let commands: [Command] = [.header, .cluster(ClusterPlan(ClusterSetup()))]
         let text = commands.map { "\($0)\n" }.joined()
         return try ScriptSource(name: say("export.playground"), text: Array(text.utf8))
     }
@@ -135,11 +130,10 @@ struct ScriptSource {
         isRecording ? .ofRecording : ProcessMemory.scriptLimits(printsJSON: printsJSON)
     }
 
-    /// The same script, treated as a recording even if nothing has happened in it yet.
-    var asRecording: ScriptSource {
-        var source = self
-        source.session.settleEngine(isRecording: true)
-        return source
+    /// Whether it stays on its engine, in this release and the next, if a recorder appends to it.
+    var hasFixedEngine: Bool {
+        guard let plan = session.plan, plan.options.engine != nil else { return false }
+        return !plan.isEngineInferred || isRecording || session.isRecorded
     }
 
     /// The same script on another engine.
@@ -155,9 +149,9 @@ struct ScriptSource {
         guard let rules else { return self }
         var source = self
         for (index, line) in session.lines.enumerated() {
-            guard case .cluster(var plan) = line.command, plan.options.rules != rules else {
-                continue
-            }
+            guard case .cluster(var plan) = line.command else { continue }
+            // Digests and positions hold only on the engine that made them.
+            if plan.options.rules == rules, isRecording || session.isRecorded { continue }
             guard !isRecording else {
                 let own = plan.options.rules.rawValue
                 throw reportError(say("cli.file.hasRules", ["file": name, "rules": own]))

@@ -11,7 +11,7 @@ from .player import MAX_NODES, Player
 from .program import Program
 from .session import Session
 
-RULE_SETS = ("default", "paper", "tinykv engine=11", "etcd")
+RULE_SETS = ("default", "paper", "tinykv engine=12", "etcd")
 EPISODES_PER_SESSION = 4
 ACTIONS_PER_EPISODE = 3
 

@@ -85,8 +85,8 @@ struct ScriptErrorTests {
                 "3: unexpected end of line; expected a command such as \"run\" or \"propose\""
             ),
             (
-                "raftarium 2",
-                #"11: "2" is not a version that Raftarium supports; expected version 1"#
+                "raftarium 3",
+                #"11: "3" is not a version that Raftarium supports; expected version 2"#
             ),
             (
                 "step 3 tik",
@@ -404,14 +404,14 @@ struct ScriptErrorTests {
     @Test("a file must begin with its version")
     func version() {
         let missing =
-            "the script does not start with a version line; expected raftarium 1 as the first line"
+            "the script does not start with a version line; expected raftarium 2 as the first line"
         #expect(errors("") == ["lesson.raft:1:1: \(missing)"])
         #expect(errors("# only this\n") == ["lesson.raft:1:1: \(missing)"])
         #expect(errors("\n cluster nodes=3\nstep\n") == ["lesson.raft:2:2: \(missing)"])
         #expect(
             errors("raftarium 1\nraftarium 1\n")
                 == [#"lesson.raft:2:1: "raftarium" belongs only on the first line"#])
-        #expect(errors("raftarium 2\ncluster nodes=3\nstep").count == 1)
+        #expect(errors("raftarium 3\ncluster nodes=3\nstep").count == 1)
     }
 
     @Test("exactly one cluster line must come first, and a missing one is reported once")

@@ -60,7 +60,7 @@ struct ScriptEditingTests {
         let text = try #require(walkthrough.tidied()).description
         #expect(text.contains("crash n2") && !text.contains("crash n1"))
         #expect(!text.contains("branch") && !text.contains("@") && !text.contains("check"))
-        #expect(text.contains("cluster nodes=3 seed=7 ordered=on engine=11\n"))
+        #expect(text.contains("cluster nodes=3 seed=7 ordered=on engine=12\n"))
         let again = try Self.walk(text)
         #expect(Self.sentences(again.items) == Self.sentences(walkthrough.presentedItems))
         #expect(again.runner.history?.world.steps == walkthrough.runner.history?.world.steps)

@@ -20,11 +20,11 @@ struct EleventhEngineTests {
         "campaign n1;run 50ms;isolate n3;propose n1 put x 1;propose n1 put y 2;run 50ms;"
         + "compact n1 7;heal;run until n3.commit == 8"
 
-    @Test("a script under TinyKV's rules gets it only by name, and keeps it when it is tidied")
+    @Test("an old script under TinyKV's rules gets it only by name, and keeps it when it is tidied")
     func choice() throws {
         for (options, engine) in [
             ("rules=tinykv", Engine.tenth), ("rules=tinykv engine=11", .eleventh),
-            ("rules=paper", .eleventh),
+            ("rules=paper", .newest),
         ] {
             let script = try run(options, "step 1")
             #expect(script.runner.history?.world.setup.engine == engine)

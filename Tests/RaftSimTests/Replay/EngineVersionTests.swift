@@ -42,21 +42,65 @@ struct EngineVersionTests {
         runner.history?.advance(to: VirtualTime(microseconds: 300_000))
         runner.noteProgress(now: true)
         let text = runner.takeRecord().joined(separator: "\n")
+        #expect(text.hasPrefix("raftarium 2\n"))
         #expect(text.contains(" engine=\(Engine.newest.rawValue) "))
         #expect(try EngineVersionTests.engine(of: text) == .newest)
     }
 
     @Test(
-        "a script without engine= uses the first engine if it has digests or positions",
+        "an old script without engine= is a recording if it has digests or timed commands",
         arguments: [
             ("run 1s\nsay \"a\"", Engine.newest),
-            ("@3 crash n1", .first), ("@3+1us say \"a\"", .first),
+            ("@3 crash n1", .first), ("@3+1us say \"a\"", .newest),
             ("run 0s\ncheck 0123456789abcdef", .first),
         ])
     func unnamed(lines: String, engine: Engine) throws {
         let text = "raftarium 1\ncluster nodes=3 seed=5\n\(lines)\n"
         let runner = try SessionRunner(ignoringFailuresIn: text)
         #expect(runner.history?.world.setup.engine == engine)
+    }
+
+    @Test(
+        "only the first format infers an engine, whether it is parsed or streamed",
+        arguments: [
+            ("rules=tinykv", "run 1s", Engine.tenth), ("rules=tinykv", "@3 say \"a\"", .tenth),
+            ("rules=tinykv", "@3 crash n1", .ninth), ("rules=paper", "@3 say \"a\"", .newest),
+            ("", "@3 crash n1", .first),
+        ], [1, 2])
+    func inferred(script: (options: String, line: String, old: Engine), version: Int) throws {
+        let lines = ["raftarium \(version)", "cluster nodes=3 \(script.options)", script.line]
+        let expected: Engine = version == 1 ? script.old : .newest
+        #expect(try EngineVersionTests.engine(of: lines.joined(separator: "\n")) == expected)
+        var runner = SessionRunner()
+        for line in lines { _ = runner.run(try #require(try SessionParser().parseLine(line))) }
+        #expect(runner.history?.world.setup.engine == expected)
+    }
+
+    @Test("an old recording with only captions keeps the first engine")
+    func onlyCaptions() throws {
+        let text = "raftarium 1\n# recorded by raftarium 0.4\ncluster nodes=3\n@9 say \"a\"\n"
+        #expect(try EngineVersionTests.engine(of: text) == .first)
+    }
+
+    @Test(
+        "choosing a rule set means today's rules, unless the script names an engine for them",
+        arguments: [
+            ("", Engine.newest), ("rules=tinykv", .newest), ("rules=paper engine=9", .newest),
+            ("rules=tinykv engine=10", .tenth),
+        ])
+    func adopted(options: String, engine: Engine) throws {
+        var plan = try #require(try Session(script: "raftarium 1\ncluster nodes=3 \(options)").plan)
+        try plan.adopt(.tinykv)
+        #expect(plan.options.actualEngine == engine)
+        #expect(plan.options.forward == !engine.followsTinyKVLoop)
+    }
+
+    @Test("tidy writes the current format, and names the engine that keeps the course")
+    func tidy() throws {
+        let text = "raftarium 1\ncluster nodes=3 seed=5 rules=tinykv\nrun 1s\n"
+        let tidied = try #require(try Walkthrough(script: text).tidied())
+        let start = "raftarium 2\ncluster nodes=3 seed=5 rules=tinykv engine=10\n"
+        #expect("\(tidied)".hasPrefix(start))
     }
 
     @Test("a streamed recording is recognized by its first position")

@@ -24,23 +24,6 @@ struct LessonLibraryTests: LessonPaging {
         return model
     }
 
-    @Test("no name, path or chapter ever disappears (UPDATE=1 only adds new ones)")
-    func frozenNames() throws {
-        let file = "Tests/RaftariumTests/Snapshots/lesson-names.txt"
-        let frozen = Set(try Repository.text(file).split(separator: "\n").map(String.init))
-        let current: [String] = ScenarioLibrary.all.flatMap { scenario in
-            [scenario.path] + scenario.marks.map { "\(scenario.path)#\($0)" }
-        }
-        let lost: [String] = frozen.subtracting(current).sorted()
-        #expect(lost == [])
-        try expectSnapshot(frozen.union(current).sorted().joined(separator: "\n") + "\n", at: file)
-        for group in [
-            "start", "paper", "first-steps", "elections", "logs", "raftstore", "members", "labs",
-        ] {
-            #expect(ScenarioLibrary.group(named: group) != nil)
-        }
-    }
-
     @Test("the list opens on the tour and both courses, and right crosses between them")
     func firstScreen() throws {
         var model = try list()

@@ -135,15 +135,4 @@ struct LessonPresentationTests {
             #expect(names == [["n1", "(a)", "(b)", "(c)", "(d)", "(e)", "(f)"]])
         }
     }
-
-    @Test("a lab test is still found through the lesson that held it before it was split")
-    func oldChapters() throws {
-        let old = try #require(ScenarioLibrary.named("mit-3b-agreement"))
-        #expect(old.holding("TestRejoin3B").name == "mit-3b-failures")
-        #expect(old.holding("TestBasicAgree3B") == old)
-        #expect(old.holding("no such test") == old)
-        #expect(old.holding(nil) == old)
-        let source = try ScriptSource.load("mit-3b-agreement", chapter: "TestRejoin3B")
-        #expect(source.name == "mit-3b-failures")
-    }
 }

@@ -59,7 +59,7 @@ struct TinyKVCourseTests: LessonPaging {
     @Test("nothing is staged that a student's own actions would lack", arguments: names)
     func staging(_ name: String) throws {
         let text = try #require(ScenarioLibrary.named(name)).text
-        #expect(text.contains("engine=11") && text.contains("election=10 heartbeat=2"))
+        #expect(!text.contains("engine=") && text.contains("election=10 heartbeat=2"))
         #expect(!text.contains(/\n(link|disk|beat|set) |term=/))
     }
 

@@ -21,7 +21,7 @@ struct RecorderTests {
     @Test("a recording that is being written cannot be opened for writing a second time")
     func lock() throws {
         let recorder = Recorder(folder: state)
-        recorder.append(["raftarium 1", "cluster nodes=3"])
+        recorder.append(["raftarium 2", "cluster nodes=3"])
         #expect(recorder.writeError == nil)
         #expect(RecordingFile(existing: recorder.url) == nil)
         recorder.close()
@@ -42,7 +42,7 @@ struct RecorderTests {
         // A file occupies the folder's path.
         try Data().write(to: folder)
         let recorder = Recorder(folder: state)
-        recorder.append(["raftarium 1", "cluster nodes=3"])
+        recorder.append(["raftarium 2", "cluster nodes=3"])
         #expect(recorder.exitWarning?.hasPrefix("nothing was recorded: ") == true)
         recorder.append(["step 1"])
         try FileManager.default.removeItem(at: folder)
@@ -54,11 +54,11 @@ struct RecorderTests {
     @Test("a recording whose folder is deleted is rewritten in full")
     func removed() throws {
         let recorder = Recorder(folder: state)
-        recorder.append(["raftarium 1", "cluster nodes=3"])
+        recorder.append(["raftarium 2", "cluster nodes=3"])
         try FileManager.default.removeItem(at: folder)
         recorder.append(["step 1"])
         #expect(recorder.writeError == nil)
-        #expect(text(recorder.url)?.hasPrefix("raftarium 1\n") == true)
+        #expect(text(recorder.url)?.hasPrefix("raftarium 2\n") == true)
         #expect(text(recorder.url)?.hasSuffix("cluster nodes=3\nstep 1\n") == true)
     }
 
@@ -66,9 +66,9 @@ struct RecorderTests {
     func two() throws {
         try Data().write(to: folder)
         let recorder = Recorder(folder: state)
-        recorder.append(["raftarium 1", "cluster nodes=3"])
+        recorder.append(["raftarium 2", "cluster nodes=3"])
         let first = recorder.url
-        recorder.append(["raftarium 1", "cluster nodes=5"])
+        recorder.append(["raftarium 2", "cluster nodes=5"])
         #expect(recorder.url != first)
         try FileManager.default.removeItem(at: folder)
         recorder.append([])
@@ -92,10 +92,10 @@ struct RecorderTests {
     func secondCluster() {
         let own = folder.appendingPathComponent("own.raft")
         let recorder = Recorder(folder: state, url: own)
-        recorder.append(["raftarium 1", "cluster nodes=3"])
-        recorder.append(["raftarium 1", "cluster nodes=5", "step 1"])
+        recorder.append(["raftarium 2", "cluster nodes=3"])
+        recorder.append(["raftarium 2", "cluster nodes=5", "step 1"])
         #expect(recorder.renameNotices.isEmpty && recorder.url == own)
-        recorder.append(["raftarium 1", "cluster nodes=7"])
+        recorder.append(["raftarium 2", "cluster nodes=7"])
         #expect(text(own)?.split(separator: "\n").dropFirst(2) == ["cluster nodes=5", "step 1"])
         #expect(recorder.takeRenameNotice()?.hasSuffix(recorder.url.lastPathComponent) == true)
         #expect(text(recorder.url)?.hasSuffix("cluster nodes=7\n") == true)
@@ -109,7 +109,7 @@ struct RecorderTests {
     func replaced(save: Save) throws {
         let own = folder.appendingPathComponent("own.raft")
         let recorder = Recorder(folder: state, url: own)
-        recorder.append(["raftarium 1", "cluster nodes=3", "step 1"])
+        recorder.append(["raftarium 2", "cluster nodes=3", "step 1"])
         let (before, edited) = (try #require(text(own)), "raftarium 1\nsay \"edited\"\n")
         if save == .keepingABackup {
             try FileManager.default.moveItem(atPath: own.path, toPath: own.path + "~")
@@ -127,7 +127,7 @@ struct RecorderTests {
     @Test("a correction in place that keeps the last line stays in the recording")
     func corrected() throws {
         let recorder = Recorder(folder: state)
-        recorder.append(["raftarium 1", "say \"tpo\"", "step 1"])
+        recorder.append(["raftarium 2", "say \"tpo\"", "step 1"])
         let edited = try #require(text(recorder.url)).replacing("tpo", with: "typo")
         try edited.write(to: recorder.url, atomically: false, encoding: .utf8)
         recorder.append(["step 2"])

@@ -23,7 +23,7 @@ struct PlaybackTests {
             let options = ["prevote=on", "ordered=on", "gc-limit=3", "disk=0", "loss=5%"]
                 .filter { _ in random.next(below: 3) == 0 }.joined(separator: " ")
             var story =
-                "cluster nodes=\(count) seed=\(seed) rules=\(rules.rawValue) engine=11 \(options)"
+                "cluster nodes=\(count) seed=\(seed) rules=\(rules.rawValue) \(options)"
             var viewer = try Viewer(story)
             for _ in 0..<8 {
                 viewer.watch(for: Double(1 + random.next(below: 16)))
@@ -40,7 +40,7 @@ struct PlaybackTests {
     func traffic(under rules: RuleSet) throws {
         for seed in requestedSeeds("PLAY_RUNS") ?? sample(1, of: 1...20) {
             var random = Random(seed: UInt64(seed))
-            var story = "cluster nodes=5 seed=\(seed) rules=\(rules.rawValue) gc-limit=10 engine=11"
+            var story = "cluster nodes=5 seed=\(seed) rules=\(rules.rawValue) gc-limit=10"
             var viewer = try Viewer(story + "\nrun 1s\nworkload clients=3\nrun 100ms")
             for _ in 0..<6 {
                 viewer.watch(for: Double(5 + random.next(below: 16)))

@@ -18,7 +18,7 @@ struct ContestedElectionTests {
             for (nodes, candidates) in [(3, 1), (3, 2), (3, 3), (5, 1), (5, 2), (5, 3)] {
                 let start =
                     "cluster nodes=\(nodes) seed=\(seed) rules=\(rules.rawValue) "
-                    + "engine=11 ordered=on\nrun 1s"
+                    + "ordered=on\nrun 1s"
                 var user = try Stepper(start)
                 let followers = user.model.world.states.filter { $0.role == .follower }.map(\.id)
                 if candidates > followers.count {

@@ -6,7 +6,7 @@ import Testing
 
 @Suite("Stepping through TinyKV's ready loop")
 struct LabLoopSteppingTests {
-    private let start = "cluster nodes=3 seed=7 rules=tinykv engine=11\ncampaign n1\nrun 40ms\n"
+    private let start = "cluster nodes=3 seed=7 rules=tinykv\ncampaign n1\nrun 40ms\n"
 
     @Test("a write stops at the commit's batch, at the data's batch, and at what that has changed")
     func write() throws {

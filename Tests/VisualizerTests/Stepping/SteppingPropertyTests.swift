@@ -37,7 +37,7 @@ private struct RandomStory {
         let options = ["prevote=on", "ordered=on", "gc-limit=3", "disk=0", "latency=5ms"]
             .filter { _ in random.next(below: 3) == 0 }.joined(separator: " ")
         let count = 3 + random.next(below: 3)
-        told = "cluster nodes=\(count) seed=\(seed) rules=\(rules.rawValue) engine=11 \(options)"
+        told = "cluster nodes=\(count) seed=\(seed) rules=\(rules.rawValue) \(options)"
         user = try Stepper(told)
         self.random = random
         press(times: 12)

@@ -4,9 +4,9 @@
 public enum Engine: Int, Sendable, CaseIterable {
     /// The engine of raftarium 0.4, whose recordings name no engine.
     case first = 1
-    case second, third, fourth, fifth, sixth, seventh, eighth, ninth, tenth, eleventh
+    case second, third, fourth, fifth, sixth, seventh, eighth, ninth, tenth, eleventh, twelfth
 
-    public static let newest = Engine.eleventh
+    public static let newest = Engine.twelfth
 
     /// The defects that this version reproduces.
     public var mistakes: Mistakes {
@@ -18,7 +18,7 @@ public enum Engine: Int, Sendable, CaseIterable {
         case .fifth: .ofFifthEngine
         case .sixth: .ofSixthEngine
         case .seventh: .removedPeersApply
-        case .eighth, .ninth, .tenth, .eleventh: []
+        case .eighth, .ninth, .tenth, .eleventh, .twelfth: []
         }
     }
 }
@@ -64,16 +64,20 @@ extension Engine {
     /// The reply to a read is checked against that read, even if another has the same name.
     package var numbersReads: Bool { self >= .eleventh }
 
-    /// The engine of a recording that names a rule set, but no engine.
-    package static let firstWithRuleSets = Engine.ninth
+    /// Under `rules=tinykv`, a stale snapshot is received to its last chunk.
+    package var receivesStaleSnapshots: Bool { self >= .twelfth }
 
-    /// The engine for a script that names none. TinyKV's loop takes other steps than its
-    /// predecessor, and scripts may count steps.
-    package static func implied(by rules: RuleSet) -> Engine { rules == .tinykv ? .tenth : .newest }
+    /// The engine of a `raftarium 1` script that names none, or nil for the newest. Such scripts
+    /// count the steps of the engine that was current when they were stored.
+    package static func ofFirstFormat(rules: RuleSet?, isRecording: Bool) -> Engine? {
+        // The ninth engine was the first with rule sets.
+        if isRecording { return rules == nil ? .first : .ninth }
+        return rules == .tinykv ? .tenth : nil
+    }
 
     /// Whether the newest engine would take another course.
     package func isOutdated(under rules: RuleSet) -> Bool {
-        rules == .tinykv ? !followsTinyKVLoop : !hasRefinedRuleSets
+        rules == .tinykv ? !receivesStaleSnapshots : !hasRefinedRuleSets
     }
 }
 

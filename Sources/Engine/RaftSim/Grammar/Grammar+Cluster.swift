@@ -4,14 +4,16 @@ import RaftCore
 extension Grammar {
     static let worldRows: [CommandRow] = [
         CommandRow(
-            "raftarium", "1",
-            example: "raftarium 1", offers: ["1"]
+            "raftarium", "2",
+            example: "raftarium 2", offers: ["2"]
         ) { reader throws(ParseError) in
             let word = try reader.word(.version(Session.formatVersion))
-            guard Quantity.integer(word.text) == Session.formatVersion else {
+            guard let version = Quantity.integer(word.text),
+                (1...Session.formatVersion).contains(version)
+            else {
                 throw word.fail(.isNo(.version), expected: .version(Session.formatVersion))
             }
-            return .format(version: Session.formatVersion)
+            return .format(version: version)
         },
         CommandRow(
             "cluster",

@@ -18,6 +18,8 @@ public struct ClusterPlan: Hashable, Sendable {
     /// The options that the line sets explicitly to their default value. The author may mean that
     /// value, so it must stay when the default changes.
     public var namedDefaults: Set<String> = []
+    /// Whether the engine comes from the age of the script, and not from the line.
+    package private(set) var isEngineInferred = false
 
     /// Ignores `namedDefaults`, which only affects how the plan is printed.
     public static func == (one: ClusterPlan, other: ClusterPlan) -> Bool {
@@ -65,8 +67,10 @@ public struct ClusterPlan: Hashable, Sendable {
             || OptionRow.table.contains { $0.name == name && !$0.isDefault(in: options) }
     }
 
-    /// Changes the rule set. The options that the line sets explicitly keep their values.
+    /// Changes to a rule set as it is today. The options that the line sets explicitly keep their
+    /// values, and so does an engine that it names for this very rule set.
     package mutating func adopt(_ rules: RuleSet) throws(OptionConflict) {
+        if isEngineInferred || rules != options.rules { run(on: .newest) }
         let explicit = OptionRow.table.filter { !$0.isDefault(in: options) }.map { $0.name }
         options = try options.under(rules, keeping: namedDefaults).applying([])
         namedDefaults.formUnion(explicit)
@@ -78,6 +82,24 @@ public struct ClusterPlan: Hashable, Sendable {
         options = options.on(engine, keeping: namedDefaults)
         namedDefaults.formUnion(explicit)
         namedDefaults.remove("engine")
+    }
+
+    /// Chooses the engine for the `cluster` line of a `raftarium 1` script, unless it names one.
+    mutating func inferEngine(isRecording: Bool) {
+        let rules: RuleSet? = namesRules ? options.rules : nil
+        guard options.engine == nil,
+            let engine = Engine.ofFirstFormat(rules: rules, isRecording: isRecording)
+        else { return }
+        if engine == .first { adoptDefaultsOfFirstRecordings() }
+        run(on: engine)
+        isEngineInferred = true
+    }
+
+    private mutating func adoptDefaultsOfFirstRecordings() {
+        for row in OptionRow.table
+        where row.isDefault(in: options) && !namedDefaults.contains(row.name) {
+            row.write(&options, row.read(.firstRecordingDefaults))
+        }
     }
 
     /// Returns the setup for a new simulation, with `defaultSeed` if the plan has no seed.

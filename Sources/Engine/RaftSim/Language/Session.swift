@@ -4,10 +4,16 @@ import RaftCore
 public struct Session: Hashable, Sendable {
     public var lines: [SessionLine]
 
-    /// The version of the language that this program reads and writes.
-    public static let formatVersion = 1
+    /// The version of the language that this program writes. It also reads version 1, which differs
+    /// only in the engine of a script that names none.
+    public static let formatVersion = 2
 
     public init(lines: [SessionLine] = []) { self.lines = lines }
+}
+
+extension Command {
+    /// The first line of a new script.
+    package static let header = Command.format(version: Session.formatVersion)
 }
 
 extension Session: CustomStringConvertible {
@@ -119,37 +125,16 @@ extension Session {
 }
 
 extension Session {
-    /// Pins a recording that names no engine to the first engine, which produced its digests and
-    /// step counts. Any other script runs on the newest engine, or on 10 with `rules=tinykv`.
-    /// - Parameter isRecording: If nil, a script with a digest or a step count is treated as a
-    ///   recording.
-    public mutating func settleEngine(isRecording: Bool? = nil) {
-        guard plan?.options.engine == nil, isRecording ?? isMeasured else { return }
-        // Earlier engines had no rule sets.
-        guard plan?.namesRules != true else { return run(on: .firstWithRuleSets) }
-        change { plan in
-            for row in OptionRow.table
-            where row.isDefault(in: plan.options) && !plan.namedDefaults.contains(row.name) {
-                row.write(&plan.options, row.read(.firstRecordingDefaults))
-            }
-        }
-        run(on: .first)
+    /// Gives a `raftarium 1` script that names no engine the one that it was stored for.
+    /// - Parameter isSigned: whether its second line says that the recorder wrote it.
+    mutating func settleEngine(isSigned: Bool) {
+        guard lines.first?.command == .format(version: 1) else { return }
+        let isRecording = isSigned || isRecorded
+        change { $0.inferEngine(isRecording: isRecording) }
     }
 
-    /// Whether the script contains a digest or a step count, as recordings do.
-    var isMeasured: Bool { lines.contains(where: \.isMeasured) }
-
-    /// Whether the recorder wrote the script: it has digests, or commands with step counts. Step
-    /// counts on narration are ignored, because any script may have them.
-    var isRecorded: Bool {
-        lines.contains { line in
-            switch line.command {
-            case .narration(.check): true
-            case .narration: false
-            default: line.isMeasured
-            }
-        }
-    }
+    /// Whether the recorder wrote the script: it has digests, or commands with step counts.
+    package var isRecorded: Bool { lines.contains(where: \.isRecorded) }
 
     /// The engine version that runs this script.
     public var engine: Engine { plan?.options.actualEngine ?? .newest }
@@ -167,17 +152,22 @@ extension Session {
         }
     }
 
-    private var plan: ClusterPlan? {
+    /// The first `cluster` line.
+    package var plan: ClusterPlan? {
         for line in lines { if case .cluster(let plan) = line.command { return plan } }
         return nil
     }
 }
 
 extension SessionLine {
-    /// Whether the line contains a value measured during a run: a digest or a step count.
-    var isMeasured: Bool {
-        if case .narration(.check) = command { return true }
-        if case .step = moment { return true }
-        return false
+    /// Whether the line is a digest, or a command with a step count. A step count on narration is
+    /// no sign of a recording, because any script may have one.
+    var isRecorded: Bool {
+        switch (command, moment) {
+        case (.narration(.check), _): true
+        case (.narration, _): false
+        case (_, .step): true
+        default: false
+        }
     }
 }

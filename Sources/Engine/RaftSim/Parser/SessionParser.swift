@@ -15,9 +15,13 @@ public struct SessionParser: Sendable {
         self.admitsAbsentNodes = admitsAbsentNodes
     }
 
-    /// The prefix of every recording. The second line names the program that wrote it.
-    public static let recordingStart =
-        "raftarium \(Session.formatVersion)\n" + ["#", "recorded", "by", ""].joined(separator: " ")
+    /// Whether a text begins as every recording does: its second line names the program.
+    package static func isRecording(_ text: some Sequence<UInt8>) -> Bool {
+        let signature: String = ["#", "recorded", "by", ""].joined(separator: " ")
+        return (1...Session.formatVersion).contains { version in
+            text.starts(with: "\(Command.format(version: version))\n\(signature)".utf8)
+        }
+    }
 
     /// Parses a whole script and validates the order of its lines.
     public func parse(_ text: [UInt8]) throws(ParseErrors) -> Session {
@@ -27,7 +31,7 @@ public struct SessionParser: Sendable {
     /// A copy of this parser with `isRecording` set to match `text`.
     func configured(for text: [UInt8]) -> SessionParser {
         var parser = self
-        parser.isRecording = text.starts(with: SessionParser.recordingStart.utf8)
+        parser.isRecording = SessionParser.isRecording(text)
         return parser
     }
 
@@ -71,7 +75,7 @@ public struct SessionParser: Sendable {
             failure.errors.append(placed(SessionOrder.versionMissing(column: 1), 1))
         }
         if !failure.errors.isEmpty { throw failure }
-        session.settleEngine()
+        session.settleEngine(isSigned: isRecording)
         return session
     }
 

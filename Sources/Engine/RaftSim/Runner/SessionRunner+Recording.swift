@@ -44,7 +44,7 @@ extension SessionRunner {
         }
         self.record = record
         guard !isContinued else { return }
-        self.record?.append(SessionLine(.format(version: Session.formatVersion)))
+        self.record?.append(SessionLine(.header))
         recordCluster()
     }
 
@@ -295,7 +295,7 @@ extension SessionRunner {
         guard case .step(let count, _) = line.moment, !line.command.waitsForItsMoment else {
             return
         }
-        settleEngine()
+        if line.isRecorded { settleEngine() }
         while let history, history.isAtTip, history.stepCount + SessionRunner.stepsPerChunk < count
         {
             let next = history.stepCount + SessionRunner.stepsPerChunk

@@ -35,7 +35,9 @@ public struct SessionRunner: Sendable {
     var lastMarks: [String: Narrated] = [:]
     /// The lowest step that a pending line waits for.
     var nextPendingStep = Int.max
-    /// The plan of a `cluster` line that named no engine, kept until the engine is settled.
+    /// Whether the script began with `raftarium 1`, whose engine depends on its other lines.
+    private var isFirstFormat = false
+    /// The plan of such a script if it named no engine, kept until the engine is settled.
     private var unpinnedPlan: ClusterPlan?
     /// How many narration lines are placed or pending, including those that `unsay` removed.
     var narrationCount = 0
@@ -149,7 +151,7 @@ public struct SessionRunner: Sendable {
     public mutating func run(_ line: SessionLine) -> Outcome {
         var outcome = Outcome(firstEvent: history?.events.endIndex ?? 0)
         let hadViolation = history?.world.violation != nil
-        if line.isMeasured { settleEngine() }
+        if line.isRecorded { settleEngine() }
         do throws(Failure) {
             try checkRecordingLimits(for: line)
             filler += line.fillerSize
@@ -217,12 +219,15 @@ public struct SessionRunner: Sendable {
     private mutating func run(_ command: Command, isWritten: Bool) throws(Failure) -> InputRefusal?
     {
         switch command {
-        case .format:
-            return nil
-        case .cluster(let plan):
+        case .format(let version):
+            isFirstFormat = version == 1
+        case .cluster(var plan):
             guard history == nil else { throw .secondCluster }
+            if isFirstFormat, plan.options.engine == nil {
+                if record == nil { unpinnedPlan = plan }
+                plan.inferEngine(isRecording: false)
+            }
             make(plan)
-            if plan.options.engine == nil, record == nil { unpinnedPlan = plan }
             recordCluster()
         case .step(let count, let unit):
             guard !isStopped else { return .invariantBroken }
@@ -252,13 +257,12 @@ public struct SessionRunner: Sendable {
         if record != nil { history?.remainingMoves = SessionLimits.recordedSteps }
     }
 
-    /// Recreates the cluster when a later line shows that this is a recording: on the first engine
-    /// or, if it names a rule set, on the first engine that had rule sets.
+    /// Recreates the cluster when a later line of a stream shows that it is an old recording.
     mutating func settleEngine() {
         guard var plan = unpinnedPlan else { return }
         unpinnedPlan = nil
         guard history?.tipMoves == 0, history?.world.now == .start else { return }
-        plan.run(on: plan.namesRules ? .firstWithRuleSets : .first)
+        plan.inferEngine(isRecording: true)
         make(plan)
     }
 

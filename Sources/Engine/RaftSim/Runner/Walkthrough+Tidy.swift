@@ -32,10 +32,9 @@ extension Walkthrough {
                 ? observations(in: history)
                 : LinearizedBranch(history, bodyItems, isExact: isExact).lines
             var plan = ClusterPlan(history.world.setup)
-            plan.options.engine = history.world.isObserved && engine == .newest ? nil : engine
+            plan.options.engine = engine
             let session = Session(
-                lines: [SessionLine(.format(version: Session.formatVersion))] + header
-                    + [SessionLine(.cluster(plan))] + body)
+                lines: [SessionLine(.header)] + header + [SessionLine(.cluster(plan))] + body)
             // Verify the printed script, not the values that it was made from.
             guard let text = try? SessionParser().parse(Array("\(session)".utf8)),
                 let again = try? Walkthrough(text, limits: .ofRecording),

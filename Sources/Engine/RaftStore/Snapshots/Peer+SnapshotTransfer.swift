@@ -87,8 +87,9 @@ extension Peer {
         guard let position = chunk.message.snapshot?.position else {
             return missing(chunk, .unknownTransfer)
         }
-        let hasFile = disk.file(at: position) != nil
-        guard !hasFile, position.index > raft.log.committed else {
+        let hasFile = reusesFile(at: position)
+        let refusesAsStale = position.index <= raft.log.committed && !receivesStaleSnapshots
+        guard !hasFile, !refusesAsStale else {
             // The snapshot is already here, or is not newer than the commit index. Pass its message
             // on anyway, so that the leader learns how far this log goes.
             if chunk.number == 0 {
@@ -125,6 +126,18 @@ extension Peer {
         return ChunkOutcome(reply: done(chunk), finished: position, passesMessage: true)
     }
 
+    private var receivesStaleSnapshots: Bool {
+        raft.options.switches.contains(.staleSnapshotsReceived)
+    }
+
+    /// Whether a file on disk makes the chunks of this snapshot unnecessary. TinyKV's transport
+    /// looks only among the files that it has received.
+    package func reusesFile(at position: Position) -> Bool {
+        disk.files.contains {
+            $0.position == position && ($0.kind == .received || !receivesStaleSnapshots)
+        }
+    }
+
     /// The index in `incoming` of the file that a chunk belongs to. A first chunk starts a new
     /// file, which replaces any other from the same sender.
     private mutating func indexOfIncoming(for chunk: SnapshotChunk) -> Int? {
@@ -153,7 +166,7 @@ extension Peer {
     /// Drops partly received snapshots that the commit index has reached. Their sender may be gone,
     /// and the Raft module would ignore them anyway.
     mutating func dropStaleIncoming() {
-        guard !incoming.isEmpty else { return }
+        guard !incoming.isEmpty, !receivesStaleSnapshots else { return }
         incoming.removeAll { $0.position.index <= raft.log.committed }
     }
 

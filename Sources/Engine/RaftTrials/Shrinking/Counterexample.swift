@@ -33,9 +33,6 @@ package struct Counterexample: Sendable {
         }
         var cluster = ClusterPlan(candidate.schedule.setup)
         if candidate.randomnessCount == 0 { cluster.seed = nil }
-        if cluster.options.engine == Engine.implied(by: cluster.options.rules) {
-            cluster.options.engine = nil
-        }
         self.cluster = cluster
         (steps, cost) = (world.steps, candidate.cost)
         failure = world.violation.map { .broken($0) } ?? .neverAtRest(world.livenessFailure)

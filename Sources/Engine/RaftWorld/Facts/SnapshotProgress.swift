@@ -135,7 +135,7 @@ extension Simulation {
         guard let count = attempt.chunkCount, let position = attempt.position else { return [] }
         let receiver: Node = nodes[attempt.receiver.arrayIndex]
         // With its last chunk, a snapshot becomes a file.
-        if attempt.stage >= .received || receiver.peer.disk.file(at: position) != nil {
+        if attempt.stage >= .received || receiver.peer.reusesFile(at: position) {
             return Array(repeating: true, count: count)
         }
         let incoming: IncomingSnapshot? = receiver.peer.incoming.first {

@@ -42,12 +42,12 @@ public struct Options: Hashable, Sendable {
     public var region = KeyRange.all
     /// The log position of the first snapshot, from which a cluster starts.
     public var start = Position.zero
-    /// The engine version; nil lets the script decide. See `Session.settleEngine`.
+    /// The engine version; nil stands for the newest. See `Session.settleEngine` for older files.
     public var engine: Engine? {
         didSet { raft.switches = rules.switches(in: actualEngine) }
     }
     /// The engine that a cluster with these options runs on.
-    package var actualEngine: Engine { engine ?? Engine.implied(by: rules) }
+    package var actualEngine: Engine { engine ?? .newest }
     public var speed = Speed.auto
     public var detail = Detail.story
     public var words = Wording.paper
@@ -62,7 +62,7 @@ public struct Options: Hashable, Sendable {
     /// - Parameter version: the engine whose defaults are meant; it does not set `engine`.
     package init(rules: RuleSet, asOf version: Engine? = nil) {
         self.rules = rules
-        let version: Engine = version ?? Engine.implied(by: rules)
+        let version: Engine = version ?? .newest
         raft.switches = rules.switches(in: version)
         switch rules {
         case .default, .etcd: break
@@ -86,11 +86,6 @@ public struct Options: Hashable, Sendable {
         var result = over(Options(rules: rules, asOf: engine), keeping: explicit)
         result.engine = engine
         return result
-    }
-
-    /// These options for a new cluster, which has no script whose course it must keep.
-    package func onNewestEngine(under rules: RuleSet) -> Options {
-        on(.newest, keeping: []).under(rules)
     }
 
     private func over(_ defaults: Options, keeping explicit: Set<String>) -> Options {

@@ -17,7 +17,8 @@ package struct ForecastLesson: Localizing {
         let run = EpisodeRun(episode, seed: seed)
         let title = say("forecast.lesson.title", ["what": formatter.text(of: episode)])
         lines = [
-            "raftarium 1", "\(Narration.title(title))", "cluster \(ClusterPlan(run.world.setup))",
+            "\(Command.header)", "\(Narration.title(title))",
+            "cluster \(ClusterPlan(run.world.setup))",
         ]
         var now = VirtualTime.start
         for (time, moment) in run.history {

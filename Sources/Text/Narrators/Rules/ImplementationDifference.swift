@@ -50,7 +50,7 @@ extension RuleSwitch {
         case .ownMatchAtOnce: .ownMatch
         case .snapshotsToSilent: .snapshotToSilent
         case .nextAfterSnapshot: .nextDuringSnapshot
-        case .chunksResetTimer: .snapshotOnWire
+        case .chunksResetTimer, .staleSnapshotsReceived: .snapshotOnWire
         case .firstChangeAtOnce: .firstChange
         case .commitSynced: .commitWrite
         case .answersAtApply: .lostPlace

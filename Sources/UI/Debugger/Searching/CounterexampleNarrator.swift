@@ -50,8 +50,7 @@ package struct CounterexampleNarrator: Localizing {
             story.isDeterministic ? "shorten.certain" : "shorten.byChance",
             ["length": length, "weight": story.cost])
         let head: [String] = [
-            "\(Command.format(version: Session.formatVersion))", "\(Narration.title(title))",
-            "# " + note,
+            "\(Command.header)", "\(Narration.title(title))", "# " + note,
             "\(Command.cluster(story.cluster))",
         ]
         return (head + narrator.lines.map(\.description)).joined(separator: "\n") + "\n"

@@ -48,7 +48,8 @@ struct SnapshotChart: Localizing {
         var receive = stage(
             .receive, from: .sending, isDone: attempt.stage >= .received, arrival, times.received)
         // The chunks of a snapshot that wasn't needed may have come from another sender.
-        if attempt.failure != .refused(.notNewer) { receive.details = format.chunkCounts }
+        let isCutShort = attempt.failure == .refused(.notNewer) && attempt.stage < .received
+        if !isCutShort { receive.details = format.chunkCounts }
         return [generate, send, receive] + stagesOnDisk(contents)
     }
 

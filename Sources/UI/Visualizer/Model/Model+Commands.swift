@@ -223,7 +223,6 @@ extension Model {
             return showError(ErrorFormatter(l10n).message(error))
         }
         plan.adopt(defaults: preferences.newClusterOptions.ofNewCluster(under: plan.options.rules))
-        if plan.options.engine == nil { plan.run(on: .newest) }
         restart(plan)
     }
 

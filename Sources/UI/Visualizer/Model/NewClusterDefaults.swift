@@ -16,7 +16,7 @@ extension Options {
 
     /// These defaults under a rule set. Without a no-op, the batch alone has to fill the log.
     package func ofNewCluster(under rules: RuleSet) -> Options {
-        var options = onNewestEngine(under: rules)
+        var options = under(rules)
         if options.gcLimit == Self.tourLimit, !options.noop { options.gcLimit -= 1 }
         return options
     }

@@ -231,8 +231,6 @@ extension Simulation {
     /// A notice that the cluster runs on an earlier engine; nil if the newest would do the same.
     package func earlierEngineNotice(_ l10n: Localizer) -> String? {
         guard setup.isOnEarlierEngine else { return nil }
-        return setup.engine.hasRefinedRuleSets
-            ? l10n.say("notice.tenthEngine")
-            : l10n.say("notice.earlierEngine", ["engine": setup.engine.rawValue])
+        return l10n.say("notice.earlierEngine", ["engine": setup.engine.rawValue])
     }
 }

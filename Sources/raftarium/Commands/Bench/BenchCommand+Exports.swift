@@ -50,7 +50,7 @@ extension BenchCommand {
         var all: [ExportResults] = []
         for (workload, nodes, load, length) in workloads {
             for size in [1, 10] {
-                let start = "raftarium 1\ncluster nodes=\(nodes) seed=1\n\(load)\n"
+                let start = "raftarium 2\ncluster nodes=\(nodes) seed=1\n\(load)\n"
                 try TextFile.replace(script, with: start + "step \(max(1, length) * size)\n")
                 // The run is short, so noise would distort every ratio.
                 let run = try (0..<5).map { _ in try measure(["run", script], writing: output) }
@@ -79,7 +79,7 @@ extension BenchCommand {
     {
         let pages: [String] = (1...30).map { "propose leader put x \($0)\nrun 20ms\nsay \($0)\n" }
         try TextFile.replace(
-            script, with: "raftarium 1\ncluster nodes=5 seed=1\nrun 1s\n" + pages.joined())
+            script, with: "raftarium 2\ncluster nodes=5 seed=1\nrun 1s\n" + pages.joined())
         let run = try measure(["run", script], writing: output)
         return try [("--cast", "-"), ("--markdown", output)].map { format, target in
             let export = try measure(["export", script, format, target], writing: output)

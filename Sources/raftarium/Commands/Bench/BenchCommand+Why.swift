@@ -20,7 +20,7 @@ private struct WhyResults: Codable {
 extension BenchCommand {
     func measureWhy() throws {
         let script = """
-            raftarium 1
+            raftarium 2
             cluster nodes=5 seed=1
             campaign n1
             run 100ms

@@ -214,7 +214,7 @@ struct ExportCommand: ParsableCommand, ValidatedCommand {
         if let site {
             return try SiteExport(folder: site, title: title, names: files, theme: theme).run()
         }
-        let loaded = try file.map { try ScriptSource.load($0, chapter: from) } ?? .playground()
+        let loaded = try file.map { try ScriptSource.load($0) } ?? .playground()
         let source = try loaded.running(under: rules)
         if let file, ScriptSource.path(of: file) != file {
             printError(say("cli.export.takesLast", ["file": source.name]))
