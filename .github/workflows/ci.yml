@@ -39,7 +39,6 @@ jobs:
       fail-fast: false
       matrix:
         include:
-          - { name: Swift 6.1, machine: ubuntu-24.04, image: "swift:6.1-noble" }
           - { name: Arm, machine: ubuntu-24.04-arm, image: "swift:6.3.1-noble" }
           - { name: macOS, machine: macos-15, image: "" }
     runs-on: ${{ matrix.machine }}

@@ -49,11 +49,11 @@ struct AttachParsingTests {
         do { _ = try answer(json) } catch { #expect(error.reason == reason) }
     }
 
-    @Test("an older adapter may use the names of newer fields for something else")
-    func reusedNames() throws {
-        let answer = try answer(
-            #"{"paused":false,"state":{"match":{"2":1},"next":[1,"x"],"role":"leader","term":3}}"#)
-        #expect(answer.state == ReportedState(role: .leader, term: 3))
+    @Test(
+        "a known field of another form is an error, and is never skipped",
+        arguments: [#"{"paused":false}"#, #"{"state":{"match":{"2":1},"role":"leader","term":3}}"#])
+    func wrongForm(json: String) {
+        #expect(throws: ProtocolError.self) { try answer(json) }
     }
 
     @Test("a request is one line of JSON")

@@ -12,7 +12,7 @@ struct AttachedKeysTests {
         #expect(screen.text.contains("Snapshots are not tested yet."))
         screen.press("⎋")
         #expect(screen.text.contains("Toy Raft"))
-        #expect(screen[3].role == .follower && screen[3].knows(.log))
+        #expect(screen[3].role == .follower && screen[3].known.contains(.log))
     }
 
     @Test(
@@ -39,14 +39,14 @@ struct AttachedKeysTests {
     func start(keys: String) throws {
         let screen = try AttachedScreen(after: "elect")
         screen.press(keys)
-        #expect(screen.model.history.stepCount == 1 && screen[1].knows(.log))
+        #expect(screen.model.history.stepCount == 1 && screen[1].known.contains(.log))
         #expect(Action.stepBack.disabledReason(in: screen.model) != nil)
     }
 
     @Test("what the adapter does not report is unknown")
     func unknownValues() throws {
         let screen = try AttachedScreen([.hidesLog], after: "elect")
-        #expect(!screen[1].knows(.log) && screen[1].knows(.vote))
+        #expect(!screen[1].known.contains(.log) && screen[1].known.contains(.vote))
         screen.press("1\n")
         #expect(screen.text.contains("unknown") && !screen.text.contains("not logged"))
     }
@@ -60,7 +60,7 @@ struct AttachedKeysTests {
         #expect(screen[1].role == .leader && screen[2].vote == NodeID(1))
         let requests = screen.adapter.requestCount
         screen.press("SSS")
-        #expect(screen[1].role == .candidate && screen[2].vote == .none)
+        #expect(screen[1].role == .candidate && screen[2].vote == NodeID.none)
         screen.press("ss.ggG")
         #expect(screen.model.history.branches.count == 1)
         screen.press("ggssss")
@@ -131,7 +131,7 @@ struct AttachedKeysTests {
         screen.press("3e")
         #expect(screen[3].role == .candidate)
         screen.press("x")
-        #expect(!screen[3].isAlive)
+        #expect(!screen[3].isUp)
         screen.press("e")
         #expect(screen.model.input.hasError)
         screen.press("X")

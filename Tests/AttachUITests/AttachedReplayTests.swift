@@ -63,10 +63,10 @@ struct AttachedReplayTests {
         let screen = try AttachedScreen(after: "elect; propose leader; settle; crash n3")
         screen.nextBuild = [.panicsOnPropose]
         screen.press("U")
-        #expect(screen.page.contains("new finding") && screen[3].isAlive)
+        #expect(screen.page.contains("new finding") && screen[3].isUp)
         screen.nextBuild = []
         screen.press("U")
-        #expect(screen[1].commit == 1 && !screen[3].isAlive)
+        #expect(screen[1].commit == 1 && !screen[3].isUp)
     }
 
     @Test("a replay that an old finding stops early names it, and calls no later one gone")

@@ -73,13 +73,13 @@ final class AttachedScreen {
         }
     }
 
-    subscript(node: Int) -> NodeStatus { NodeStatus(model.world.nodes[node - 1]) }
+    subscript(node: Int) -> NodeState { NodeState(model.world.nodes[node - 1]) }
 
     /// The newest recording, as it would be after quitting now.
     func recording() -> String {
         model.runner.noteProgress(now: true)
         lines += model.takeRecord()
-        return lines[(lines.lastIndex(of: "raftarium 1") ?? 0)...].map { $0 + "\n" }.joined()
+        return lines[(lines.lastIndex(of: "raftarium 2") ?? 0)...].map { $0 + "\n" }.joined()
     }
 }
 

@@ -46,7 +46,7 @@ struct AttachedWhatIfTests {
         screen.press("⎋=⇞")
         screen.model.change(screen.model.selectedEntry, to: "campaign n2")
         finish(screen)
-        #expect(screen[1].isAlive && !screen[2].isAlive)
+        #expect(screen[1].isUp && !screen[2].isUp)
     }
 
     @Test("the comparison looks ahead without a trace, and a restart needs its crash", .slow)

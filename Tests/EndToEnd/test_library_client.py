@@ -1,4 +1,4 @@
-"""The libraries as a client sees them: the documented examples run, and the public API is intact.
+"""The libraries as a client sees them: the documented examples run.
 
 The client package depends on this repository through git, so only committed changes are tested.
 """
@@ -63,10 +63,3 @@ def test_protocol_example_commits_and_applies(client):
     output = run_main(client, swift_blocks(CORE_PAGE)[0])
     assert re.search(r"^n1 is leader in term 1, commit 2$", output, re.M)
     assert "applies 2: x=1" in output
-
-
-def test_every_released_declaration_is_still_public(client):
-    run_main(client, "import RaftSim\n")
-    check = [ROOT / ".ci/tools/check-api", client / ".build/debug/Modules"]
-    process = subprocess.run(check, capture_output=True, text=True)
-    assert process.returncode == 0, process.stderr

@@ -179,12 +179,12 @@ struct StaticExportTests {
         }
         let world = try #require(
             ExportSourceTests.walk(ExportSourceTests.lesson).runner.history?.world)
-        let status = NodeStatus(world.nodes[2])
+        let status = NodeState(world.nodes[2])
         #expect(node["r"] as? String == "L")
         #expect(node["term"] as? Int == status.term)
         #expect(node["commit"] as? Int == status.commit)
         let entries = try #require(data["entries"] as? [[Any]])
         let terms = log.map { entries[$0][0] as? Int }
-        #expect(terms == status.log.entries(from: 1).map(\.term))
+        #expect(terms == status.knownLog.entries(from: 1).map(\.term))
     }
 }

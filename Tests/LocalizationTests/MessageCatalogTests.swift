@@ -72,10 +72,19 @@ struct MessageCatalogTests {
         #expect(try MessageCatalogTests.english().say("event.nothing") == "event.nothing")
     }
 
-    @Test("a key from an earlier version is accepted without a warning")
-    func retiredKey() throws {
-        #expect(try MessageCatalogTests.faults(of: "[rows.sign]\nleader = \"führt\"") == [])
-        #expect(try MessageCatalogTests.faults(of: "[rows.sign]\nleadr = \"führt\"").count == 1)
+    @Test("several unknown keys get one line, and the other messages are used")
+    func unknownKeys() throws {
+        let toml = "[event]\ncrashed = \"{node} stürzt ab\"\ngone = \"a\"\nleft = \"b\"\n"
+        #expect(
+            try MessageCatalogTests.faults(of: toml)
+                == ["de.toml:3: 2 unknown keys are ignored: event.gone, event.left"])
+        let many = toml + (1...600).map { "old\($0) = \"c\"\n" }.joined()
+        let faults = try MessageCatalogTests.faults(of: many)
+        #expect(faults.count == 1)
+        #expect(faults[0].hasPrefix("de.toml:3: 602 unknown keys are ignored; the first are"))
+        #expect(faults[0].count < 300)
+        let read = try MessageCatalog.read(toml: many, over: MessageCatalogTests.english())
+        #expect(read.catalog.say("event.crashed", ["node": "n1"]) == "n1 stürzt ab")
     }
 
     @Test("an unknown key is reported with its line and the closest key")

@@ -30,8 +30,6 @@ struct HardCodedTextTests {
         ("Exports/HTML/SceneTable.swift", "solid applied", "names of CSS classes"),
         ("Exports/SVG/ScreenSVG.swift", "ui-monospace", "names of fonts"),
         ("Exports/Text/Transcript.swift", "", "fields of a node as the language spells them"),
-        ("RaftCore/Compatibility.swift", "Use ", "a compiler warning"),
-        ("RaftStore/Compatibility.swift", "Use ", "a compiler warning"),
         ("raftarium/IO/OutputFile.swift", "", "how the export formats begin"),
         ("AttachReports/AttachReportFormatter.swift", "fatal error", "how Go's stack traces begin"),
         ("raftarium/Commands/Attach/AttachTarget.swift", "exec env", "a shell command"),

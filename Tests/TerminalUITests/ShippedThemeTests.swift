@@ -14,7 +14,7 @@ struct ShippedThemeTests {
     }
 
     /// Roles that are drawn as lines and shapes, never as words.
-    private static let lines: Set<StyleRole> = [.border, .scrollbar, .progressRest, .logMissing]
+    private static let lines: Set<StyleRole> = [.border, .progressRest]
     /// The style roles that views use as overlays.
     private static let overlays: [StyleRole?] = [nil, .selection, .menu, .match]
 
@@ -205,7 +205,7 @@ struct ShippedThemeTests {
             t1 = "#123456"
             """
         let (theme, problems) = Theme.resolve(TOMLTable.valid(toml), inheriting: base)
-        #expect(problems == [])
+        #expect(problems.map(\.kind) == [.unknownKeys(["raft.log.boundary", "raft.log.ground"])])
         #expect(theme.style(for: .term(1), depth: .trueColor).foreground == .rgb(0x12, 0x34, 0x56))
         let entry = Cell(scalar: "1", width: 1, style: .term(1), modifiers: .deep)
         let fill = try #require(theme.style(of: entry, depth: .trueColor).background?.components)
@@ -259,7 +259,6 @@ struct ShippedThemeTests {
             ]
             #expect(Set(roles.map { looks($0).rawValue }).count == roles.count)
             #expect(looks(.logConflict) != looks(.logCommitted))
-            #expect(looks(.status) == .reversed)
             #expect(looks(.selection) != [])
         }
     }

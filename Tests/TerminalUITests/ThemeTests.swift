@@ -121,7 +121,7 @@ struct ThemeTests {
         #expect(Color.rgb(250, 10, 10).quantizedTo16 == .indexed(9))
     }
 
-    @Test("an unknown key is reported with the closest name, and the rest still works")
+    @Test("unknown keys are one problem, and the rest still works")
     func problems() {
         let (theme, problems) = resolve(
             """
@@ -134,9 +134,9 @@ struct ThemeTests {
             """)
         #expect(
             problems == [
-                ThemeProblem(path: "ui.titel", kind: .unknownKey(nearest: "title")),
+                ThemeProblem(
+                    path: "ui.titel", kind: .unknownKeys(["ui.titel", "raft.role.leeder"])),
                 ThemeProblem(path: "raft.link", kind: .wrongKind(expected: .colorOrTable)),
-                ThemeProblem(path: "raft.role.leeder", kind: .unknownKey(nearest: "role.leader")),
                 ThemeProblem(
                     path: "raft.why.rule.modifiers",
                     kind: .unknownModifier("bald", nearest: "bold")),

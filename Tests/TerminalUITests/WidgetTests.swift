@@ -73,9 +73,9 @@ struct WidgetTests {
 
     @Test("a progress bar has no brackets in Unicode")
     func unicodeBar() {
-        let buffer = drawn(ProgressBar(part: 5, of: 8, style: .timerHigh), 8, 1)
+        let buffer = drawn(ProgressBar(part: 5, of: 8, style: .progressDone), 8, 1)
         #expect(buffer.text == "█████░░░")
-        #expect(buffer.styleGrid == "88888EEE")
+        #expect(buffer.styleGrid == "DDDDDEEE")
     }
 
     @Test("panes show their title, note and focus, boxed or not")

@@ -58,6 +58,7 @@ extension MessageCatalog {
         var reader = MessageCatalogReader(
             base: base, rule: PluralRule(of: code), texts: base?.all() ?? [:])
         for entry in source.entries { reader.add(entry) }
+        reader.reportUnknownKeys()
         let skipped = source.errors.map {
             LanguageProblem(key: "", line: $0.line, kind: .unreadableLine($0))
         }
@@ -84,14 +85,11 @@ private struct MessageCatalogReader {
     let rule: PluralRule
     var texts: [MessageKey: MessageCatalog.Text]
     var problems: [LanguageProblem] = []
+    var unknown: [LanguageFile.Entry] = []
 
     mutating func add(_ entry: LanguageFile.Entry) {
         let key = MessageKey(entry.key)
-        if let base, base.find(key) == nil {
-            if key.isRetired { return }
-            let nearest = SpellingSuggester.nearest(to: entry.key, among: base.keys.map(\.key))
-            return report(.unknownKey(nearest: nearest), entry)
-        }
+        if let base, base.find(key) == nil { return unknown.append(entry) }
         guard let text = entry.value.message(rule: rule) else { return report(.noText, entry) }
         if let brace = text.templates.compactMap(\.badBrace).first {
             return report(.badBrace(brace), entry)
@@ -100,6 +98,19 @@ private struct MessageCatalogReader {
             guard checkPlaceholders(of: text, known: known, entry) else { return }
         }
         texts[key] = text
+    }
+
+    /// Reports all unknown keys as one problem. Only a single one is likely to be a typo.
+    mutating func reportUnknownKeys() {
+        let sorted = unknown.sorted { $0.line < $1.line }
+        guard let first = sorted.first, let base else { return }
+        if sorted.count == 1 {
+            let nearest = SpellingSuggester.nearest(to: first.key, among: base.keys.map(\.key))
+            report(.unknownKey(nearest: nearest), first)
+        } else {
+            let keys: [String] = sorted.map(\.key)
+            problems.append(LanguageProblem(key: "", line: first.line, kind: .unknownKeys(keys)))
+        }
     }
 
     /// Whether the message uses only known placeholders. Omitting one is only a warning.

@@ -4,6 +4,7 @@ package struct LanguageProblem: Error, Equatable, Sendable {
         case noTOML(TOMLError)
         case unreadableLine(TOMLError)
         case unknownKey(nearest: String?)
+        case unknownKeys([String])
         /// A number, a date or another value that is not a string.
         case noText
         /// The text after a brace that is not closed, or that holds no valid name.
@@ -12,7 +13,7 @@ package struct LanguageProblem: Error, Equatable, Sendable {
         case missingPlace(String)
     }
 
-    /// A key such as `event.crashed`; empty if the line cannot be read.
+    /// A key such as `event.crashed`; empty if the line cannot be read, or for several keys.
     package let key: String
     /// One-based.
     package let line: Int
@@ -32,6 +33,7 @@ extension MessageCatalog {
         case .noTOML(let error): say("language.noTOML", ["error": sentence(error)])
         case .unreadableLine(let error): sentence(error)
         case .unknownKey(let nearest): say("language.unknownKey") + hint(nearest)
+        case .unknownKeys(let keys): sentence(unknownKeys: keys)
         case .noText: say("language.noText")
         case .badBrace(let text): say("language.badBrace", ["text": text])
         case .unknownPlace(let name, let nearest):

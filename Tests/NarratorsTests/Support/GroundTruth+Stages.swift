@@ -45,7 +45,8 @@ extension GroundTruth {
         case .compactionCommitted(_, let index): return committed[index] != nil
         case .truncated(let id, let index, _, let isOnDisk):
             let compacted = max(log(id).base.index, node(id).pendingAdvance?.compacted ?? 0)
-            return compacted >= index && (!isOnDisk || NodeStatus(node(id)).deleted < compacted)
+            let deleted = NodeState(node(id)).deleted ?? 0
+            return compacted >= index && (!isOnDisk || deleted < compacted)
         case .deleted(let id, let index): return log(id).base.index >= index
         case .snapshot(let snapshot, _): return confirms(snapshot)
         }

@@ -176,7 +176,7 @@ extension GroundTruth {
         case .winsTrial(let id, let term): return afterCampaign(of: id).leads(id, term)
         case .failsTrial(let id, _): return !afterCampaign(of: id).leads(id)
         case .logSupport(let id, let voters, let quorum):
-            let lasts: [(Term, LogIndex)] = world.nodes.map { NodeStatus($0).log.last }.map {
+            let lasts: [(Term, LogIndex)] = world.nodes.map { NodeState($0).knownLog.last }.map {
                 ($0.term, $0.index)
             }
             return voters

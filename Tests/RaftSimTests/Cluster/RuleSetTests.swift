@@ -38,16 +38,15 @@ struct RuleSetTests {
 
     @Test("a cluster line names the rule set, and only what differs from its preset")
     func printing() throws {
-        #expect(
-            "\(try session("start=0/0 rules=tinykv nodes=3"))".contains("rules=tinykv start=0/0\n"))
+        let tinykv = try session("start=0/0 rules=tinykv nodes=3")
+        #expect("\(tinykv)".contains("rules=tinykv start=0/0 engine=10\n"))
         #expect(try "\(session("nodes=3 rules=paper"))".hasSuffix("nodes=3 rules=paper\n"))
         #expect(try "\(session("nodes=3"))".hasSuffix("nodes=3\n"))
     }
 
     @Test("a script with positions and a rule set does not run on the first engine")
     func engine() throws {
-        var script = try session("nodes=3 rules=paper", "@3 crash n1")
-        script.settleEngine()
+        let script = try session("nodes=3 rules=paper", "@3 crash n1")
         #expect(script.engine == .ninth)
         #expect("\(script)".contains("rules=paper engine=9\n"))
     }
@@ -160,7 +159,7 @@ struct RuleSetTests {
     func resend(isOn: Bool) throws {
         let options = "nodes=5 rules=paper election=1000 resend=\(isOn ? "on" : "off")"
         let lines = "campaign n1;run 2ms;drop m2;drop m3;drop m4;run 40ms;"
-        let winners = try world(options + " latency=5ms", lines).possibleWinners
+        let winners = try world(options + " latency=5ms", lines).expectedWinners
         #expect(winners == (isOn ? [NodeID(1)] : []))
         let world = try world(options + " latency=5ms", lines + "run 10ms")
         let asked = (2...5).filter { !messages(world, .vote, to: $0).isEmpty }

@@ -31,13 +31,14 @@ struct WatchpointTests {
 
     /// A field of n2, read without the conditions' own code.
     private func value(of name: FieldName, in world: Simulation) -> String {
-        let node = NodeStatus(world.nodes[1])
+        let node = NodeState(world.nodes[1])
         let progress = world.leader.flatMap { world.node($0)?.peer.raft.progress(of: node.id) }
         let values: [FieldName: Any?] = [
             .role: node.role, .term: node.term, .commit: node.commit, .applied: node.applied,
-            .first: node.log.firstIndex, .last: node.log.lastIndex, .truncated: node.log.base.index,
-            .deleted: node.deleted, .snapshot: node.snapshot.index, .vote: node.vote,
-            .lead: node.leader, .alive: node.isAlive, .match: progress?.match,
+            .first: node.knownLog.firstIndex, .last: node.knownLog.lastIndex,
+            .truncated: node.knownLog.base.index, .deleted: node.deleted,
+            .snapshot: node.snapshot?.index, .vote: node.vote,
+            .lead: node.leader, .alive: node.isUp, .match: progress?.match,
             .next: progress?.next,
         ]
         return String(describing: values[name])

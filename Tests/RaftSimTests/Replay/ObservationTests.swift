@@ -36,20 +36,20 @@ struct ObservationTests {
         let world = try Self.world(after: 6)
         #expect(world.steps == 6)
         #expect(world.now == VirtualTime(microseconds: 400_000))
-        let leader = NodeStatus(world.nodes[1])
+        let leader = NodeState(world.nodes[1])
         #expect(world.leader == NodeID(2))
         #expect((leader.term, leader.vote, leader.commit) == (1, NodeID(2), 1))
-        #expect(leader.log.last == Position(index: 2, term: 1))
-        #expect(leader.log[2].payload == Array("8a3f".utf8))
+        #expect(leader.knownLog.last == Position(index: 2, term: 1))
+        #expect(leader.knownLog[2].payload == Array("8a3f".utf8))
         #expect(world.logLine(ofStep: 6)?.number == 8)
     }
 
     @Test("fields that the log omits are unknown")
     func unknown() throws {
         let world = try Self.world(after: 6)
-        #expect(NodeStatus(world.nodes[0]).known == [])
-        #expect(NodeStatus(world.nodes[2]).known == [.role, .term, .vote])
-        #expect(NodeStatus(world.nodes[1]).known == KnownFields.all.subtracting(.inside))
+        #expect(NodeState(world.nodes[0]).known == [])
+        #expect(NodeState(world.nodes[2]).known == [.role, .term, .vote])
+        #expect(NodeState(world.nodes[1]).known == KnownFields.all.subtracting(.inside))
     }
 
     @Test("unknown fields are null in JSON")
@@ -82,7 +82,7 @@ struct ObservationTests {
         #expect(world.missteps.map(\.violatedRule) == [.leaderAppendOnly])
         #expect(world.missteps.first?.node == NodeID(2))
         #expect(world.violation == nil)
-        #expect(NodeStatus(world.nodes[1]).commit == 4)
+        #expect(NodeState(world.nodes[1]).commit == 4)
         #expect(!world.nodes[1].isUp)
     }
 

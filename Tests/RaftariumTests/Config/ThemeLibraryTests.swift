@@ -67,7 +67,7 @@ struct ThemeLibraryTests {
         #expect(library.names.filter { $0 == "mono" } == ["mono"])
         let mono = try #require(library.named("mono"))
         #expect(mono.theme.style(for: .logConflict, depth: .mono).modifiers == .bold)
-        #expect(mono.theme.style(for: .status, depth: .mono).modifiers == .reversed)
+        #expect(mono.theme.style(for: .selection, depth: .mono).modifiers == .underlined)
     }
 
     @Test("an invalid theme is reported with its line, and the others still load")

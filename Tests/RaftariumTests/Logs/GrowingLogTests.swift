@@ -71,7 +71,7 @@ struct GrowingLogTests {
         app.run()
         let world = app.model.world
         #expect(world.setup.names == ["S0", "S1", "S2"])
-        #expect(world.nodes.map { NodeStatus($0).commit } == [9, 0, 0])
+        #expect(world.nodes.map { NodeState($0).commit } == [9, 0, 0])
         #expect(app.terminal.screen?.text.contains("S2") == true)
         try writer.close()
     }

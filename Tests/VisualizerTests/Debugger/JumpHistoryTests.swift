@@ -250,10 +250,10 @@ struct JumpHistoryTests {
         ] {
             model.setUp(line)
         }
-        #expect(model.world.possibleWinners == [NodeID(1), NodeID(4)])
+        #expect(model.world.expectedWinners == [NodeID(1), NodeID(4)])
         model.perform("run until n2.vote == n1 and n3.vote == n4 within 100ms")
         #expect(model.world.node(NodeID(3))?.peer.raft.vote == NodeID(4))
-        #expect(model.world.possibleWinners.isEmpty)
+        #expect(model.world.expectedWinners.isEmpty)
     }
 
     @Test("aligned timers cause a split vote, and W explains it")
@@ -263,7 +263,7 @@ struct JumpHistoryTests {
         model.perform("run until n5.role == candidate within 400ms")
         model.perform("run 1us")
         #expect(model.world.nodes.allSatisfy { $0.peer.raft.role == .candidate })
-        #expect(model.world.possibleWinners.isEmpty)
+        #expect(model.world.expectedWinners.isEmpty)
         press("W", on: &model)
         guard let page = model.input.page else { return #expect(Bool(false)) }
         #expect(page.lines.contains { $0.contains("none of them can still get 3 votes") })

@@ -98,13 +98,13 @@ struct TimeTravelTests {
         #expect(model.world.network.flight(7) == nil)
         #expect(model.input.notice?.text.hasPrefix("m7 arrived: step") == true)
         press(":goto 2 committed\n", on: &model)
-        #expect(model.world.nodes.map { NodeStatus($0).commit }.max() == 2)
+        #expect(model.world.states.compactMap(\.commit).max() == 2)
         let committed = model.history.moves
         press(":goto 2 proposed\n", on: &model)
         #expect(model.history.moves < committed)
-        #expect(model.world.nodes.map { NodeStatus($0).log.lastIndex }.max() == 2)
+        #expect(model.world.nodes.map { NodeState($0).knownLog.lastIndex }.max() == 2)
         press(":goto 2 applied n5\n", on: &model)
-        #expect(model.world.nodes.last.map(NodeStatus.init)?.applied == 2)
+        #expect(model.world.nodes.last.map(NodeState.init)?.applied == 2)
         #expect(model.history.moves > committed)
         for (line, problem) in [
             ("goto 99 committed", "entry 99 was committed: not on this branch"),

@@ -30,22 +30,23 @@ struct ComparisonClaimTests {
         }
 
         mutating func look() {
-            for node in history.world.nodes.map(NodeStatus.init) {
+            for node in history.world.nodes.map(NodeState.init) {
                 // A node compacts only what it has committed, so only a snapshot gets it further.
-                if let commit = commits[node.id], node.log.base.index > commit {
+                if let commit = commits[node.id], node.knownLog.base.index > commit {
                     installs[node.id, default: 0] += 1
                 }
                 commits[node.id] = history.world.node(node.id)?.isUp == true ? node.commit : nil
-                if node.role == .leader { wins.insert(.wins(node.id, node.term)) }
-                grants.insert(.votes(node.id, for: node.vote, node.term, isGranted: true))
-                for entry in node.log.entries(from: node.log.firstIndex) {
+                let term = node.term ?? 0
+                if node.role == .leader { wins.insert(.wins(node.id, term)) }
+                grants.insert(.votes(node.id, for: node.vote ?? NodeID.none, term, isGranted: true))
+                for entry in node.knownLog.entries(from: node.knownLog.firstIndex) {
                     guard
                         case .put(let key, _) = KeyValueCommand(payload: entry.payload)?.operations
                             .first
                     else { continue }
                     let name = String(decoding: key, as: UTF8.self) + "=1"
                     holders[name, default: []].insert(node.id)
-                    if entry.index <= node.commit { committed.insert(name) }
+                    if entry.index <= node.commit ?? 0 { committed.insert(name) }
                 }
             }
         }

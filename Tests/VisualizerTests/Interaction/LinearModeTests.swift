@@ -101,17 +101,17 @@ struct ConversationFixture: CustomStringConvertible, Sendable {
         ConversationFixture(
             name: "lesson", session: sampleLesson, isPresented: true,
             lines: """
-                next stop
+                next page
 
 
 
                 caption
 
-                previous stop
-                scene again
+                previous page
+                chapter again
                 1
                 x
-                next stop
+                next page
                 f5
                 """),
         ConversationFixture(
@@ -175,7 +175,7 @@ struct ConversationFixture: CustomStringConvertible, Sendable {
                 crash n9
                 crsh n1
                 :step
-                next stop
+                next page
                 up
                 older
                 help say

@@ -60,7 +60,7 @@ struct WatchModeTests {
         _ = model.receive(.lines([line]))
         #expect(model.history.stepCount == place)
         for _ in place..<23 { model.runner.history?.stepForward() }
-        #expect(NodeStatus(model.world.nodes[2]).term == 4)
+        #expect(NodeState(model.world.nodes[2]).term == 4)
         let mark = SessionLine(moment: .step(24), .narration(.mark("S2 leads")))
         let news = reader.read("1300 STAT S2 role=L term=4 vote=S2", number: 23)
         _ = model.receive(.lines([news], mark: mark))

@@ -103,10 +103,10 @@ struct SplitVoteTests {
         for line in ["crash n4", "crash n5", "isolate n3", "campaign n1", "run 20ms"] {
             model.setUp(line)
         }
-        #expect(model.world.possibleWinners.isEmpty)
+        #expect(model.world.expectedWinners.isEmpty)
         model.perform("heal")
         model.perform("restart n4")
-        #expect(model.world.possibleWinners.isEmpty)
+        #expect(model.world.expectedWinners.isEmpty)
         model.selectedNode = NodeID(1)
         press("W", on: &model)
         guard let page = model.input.page else { return #expect(Bool(false)) }

@@ -130,35 +130,35 @@ struct TourTests {
 
     /// Checks a page's words against the nodes, without the script's own conditions.
     private func isTrue(_ title: String, in world: Simulation) -> Bool {
-        let nodes: [NodeStatus] = world.nodes.map(NodeStatus.init)
+        let nodes: [NodeState] = world.nodes.map(NodeState.init)
         func holders(_ command: String) -> [Int] {
             nodes.indices.filter { index in
-                nodes[index].log.entries(from: nodes[index].log.firstIndex).contains {
+                nodes[index].knownLog.entries(from: nodes[index].knownLog.firstIndex).contains {
                     CommandFormatter(Localizer()).cell($0) == command
                 }
             }
         }
-        let leader: NodeStatus? = world.leader.map { nodes[$0.arrayIndex] }
+        let leader: NodeState? = world.leader.map { nodes[$0.arrayIndex] }
         switch title {
         case "No leader yet":
-            return nodes.allSatisfy { $0.role == .follower && $0.log.lastIndex == 0 }
+            return nodes.allSatisfy { $0.role == .follower && $0.knownLog.lastIndex == 0 }
         case "n1 is the leader": return nodes[0].role == .leader && holders("noop").count == 5
         case "x=1 is committed":
-            return holders("x=1").count == 5 && nodes.allSatisfy { $0.applied >= 2 }
+            return holders("x=1").count == 5 && nodes.allSatisfy { $0.applied ?? 0 >= 2 }
         case "n1 is cut off": return world.leader.map(world.isIsolated) == true
         case "x=2 cannot commit":
-            return holders("x=2") == [0] && nodes[1...].allSatisfy { $0.commit >= 3 }
+            return holders("x=2") == [0] && nodes[1...].allSatisfy { $0.commit ?? 0 >= 3 }
         case "x=2 is gone": return holders("x=2").isEmpty && world.requests.count == 2
-        case "A new leader": return leader != nil && nodes.count { !$0.isAlive } == 1
-        case "The leader is down": return leader == nil && nodes.count { !$0.isAlive } == 1
-        case "The crash is undone": return leader != nil && nodes.allSatisfy(\.isAlive)
+        case "A new leader": return leader != nil && nodes.count { !$0.isUp } == 1
+        case "The leader is down": return leader == nil && nodes.count { !$0.isUp } == 1
+        case "The crash is undone": return leader != nil && nodes.allSatisfy(\.isUp)
         case "Every event has a reason": return true
         case "The logs are compacted":
-            return nodes.contains { $0.log.lastIndex < leader?.log.base.index ?? 0 }
+            return nodes.contains { $0.knownLog.lastIndex < leader?.knownLog.base.index ?? 0 }
         case "A snapshot travels": return world.incomingSnapshots.count == 1
         case "Caught up":
             return Set(nodes.map(\.applied)).count == 1
-                && nodes.allSatisfy { $0.log.base.index > 4 }
+                && nodes.allSatisfy { $0.knownLog.base.index > 4 }
         default: return false
         }
     }

@@ -21,7 +21,7 @@ private struct GridReader {
     let table: NodeTableView
     let axis: LogAxis
     let buffer: ScreenBuffer
-    private let logs: [NodeStatus]
+    private let logs: [NodeState]
     private(set) var faults: [String] = []
 
     init?(_ model: Model) {
@@ -30,7 +30,7 @@ private struct GridReader {
         else { return nil }
         (self.model, self.table, self.axis) = (model, table, axis)
         buffer = screen(of: model, glyphs: model.glyphs)
-        logs = model.world.nodes.map(NodeStatus.init)
+        logs = model.world.nodes.map(NodeState.init)
         for (node, band) in table.layout.nodes where band.lastRow < layout.table?.maxY ?? 0 {
             check(logs[node.arrayIndex], band)
         }
@@ -43,22 +43,22 @@ private struct GridReader {
     }
 
     /// The term and state of every index of a log, from index 1 on.
-    private func truth(of node: NodeStatus) -> [(term: Term, seen: Seen)] {
+    private func truth(of node: NodeState) -> [(term: Term, seen: Seen)] {
         let standing = model.world.standing(of: node.id)
         let conflict = standing?.conflict?.entries.lowerBound
         return (1..<axis.last + 1).map { index in
-            if index <= node.log.base.index { return (0, .compacted) }
-            if index > node.log.lastIndex { return (0, .absent) }
+            if index <= node.knownLog.base.index { return (0, .compacted) }
+            if index > node.knownLog.lastIndex { return (0, .absent) }
             let seen: Seen =
                 index >= conflict ?? .max
                 ? .conflicting
                 : standing?.unwritten?.contains(index) == true
-                    ? .memory : index <= node.commit ? .committed : .stored
-            return (node.log[index].term, seen)
+                    ? .memory : index <= node.commit ?? 0 ? .committed : .stored
+            return (node.knownLog[index].term, seen)
         }
     }
 
-    private mutating func check(_ node: NodeStatus, _ band: Band) {
+    private mutating func check(_ node: NodeState, _ band: Band) {
         let truth = truth(of: node)
         let shown = table.scene[node.id]
         // A snapshot has its own tests.
@@ -70,14 +70,14 @@ private struct GridReader {
                 shown.check?.probed.index, table.scene.cursor.entry?.index,
             ]
         for column in axis.columns where column.indices.lowerBound > compacted {
-            guard column.indices.lowerBound <= node.log.lastIndex else {
+            guard column.indices.lowerBound <= node.knownLog.lastIndex else {
                 let text = buffer.text(
                     in: Rect(x: column.x, y: band.text.lowerBound, width: column.width, height: 1))
                 expect(!text.contains(/^.?.?t\d+ ?.?$/), "\(node.id) has no \(column.indices)")
                 continue
             }
             // A fold ends with the color and the state of its newest entry.
-            let index = min(column.indices.upperBound, node.log.lastIndex)
+            let index = min(column.indices.upperBound, node.knownLog.lastIndex)
             let isFold: Bool = index > column.indices.lowerBound
             let (term, seen) = truth[index - 1]
             let found = read(column.x..<column.end, band, isGray: shown.isGray)
@@ -151,7 +151,7 @@ private struct GridReader {
             return
         }
         for column in axis.columns
-        where column.isCell && column.indices.lowerBound <= logs[node.arrayIndex].log.lastIndex {
+        where column.isCell && column.indices.lowerBound <= logs[node.arrayIndex].lastIndex ?? 0 {
             let target = RootView(model).target(at: Point(x: column.x, y: row))
             expect(
                 target == .cluster(.entry(node, column.indices.lowerBound)),

@@ -38,9 +38,10 @@ struct NodeTableTests {
     @Test("a card has the term, the vote and both indexes, and selecting it adds the data")
     func numbers() throws {
         var model = rows(NodeTableTests.partitioned)
-        for status in model.world.nodes.map(NodeStatus.init) {
+        for status in model.world.nodes.map(NodeState.init) {
+            let raft = model.world.nodes[status.id.arrayIndex].peer.raft
             let values =
-                "c\(status.commit) a\(status.applied) term \(status.term) voted \(status.vote)"
+                "c\(raft.log.committed) a\(raft.log.applied) term \(raft.term) voted \(raft.vote)"
             #expect(try model.card(of: Int(status.id.rawValue)).hasSuffix(values))
         }
         #expect(try model.card(of: 2).hasPrefix("n2 stale LEADER"))
@@ -208,7 +209,7 @@ struct NodeTableTests {
             "cluster nodes=3 seed=3 gc-limit=4 gc-tick=20ms\ncampaign n1\nrun until leader == n1\n"
                 + "isolate n3\nworkload clients=3 puts=100%\nrun 900ms")
         press("3\n", on: &model)
-        #expect(NodeStatus(model.world.nodes[0]).log.base.index > 10)
+        #expect(NodeState(model.world.nodes[0]).knownLog.base.index > 10)
         #expect(lines(model).contains { $0.contains("Node n3") })
     }
 

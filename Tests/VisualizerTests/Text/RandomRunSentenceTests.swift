@@ -36,9 +36,9 @@ struct RandomRunSentenceTests {
                 let isWhole = !["{", "()", "?.", " 1 are ", "  "].contains { line.contains($0) }
                 #expect(isWhole || line.contains("scan"), "seed \(seed), move \(move): \(line)")
             }
-            let leader = world.leader.flatMap(world.node).map(NodeStatus.init)
+            let leader = world.leader.flatMap(world.node).map(NodeState.init)
             if headline.text.hasSuffix("all logs match") {
-                let logs = Set(world.nodes.map { NodeStatus($0).log.last })
+                let logs = Set(world.nodes.map { NodeState($0).knownLog.last })
                 #expect(logs.count == 1, "seed \(seed), move \(move)")
             }
             if headline.more.hasPrefix("its heartbeats keep"), let leader {

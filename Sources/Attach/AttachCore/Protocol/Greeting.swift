@@ -48,19 +48,19 @@ package struct Greeting: Hashable, Sendable {
             case "tick": tick = min(max(try reader.integer(), 1), 60_000)
             case "faults": faults = try reader.choice()
             case "stage": stage = try reader.choice()
-            case "written": written = try reader.ifUnderstood { try $0.choice() as Stage }
-            case "untested": untestedReason = try reader.ifUnderstood { try $0.string() }
+            case "written": written = try reader.choice() as Stage
+            case "untested": untestedReason = try reader.string()
             case "base": base = max(try reader.integer(), 0)
             case "notes": notes = try reader.strings()
             case "error": refusal = try reader.string()
-            case "parallel": isParallel = try reader.ifUnderstood { try $0.boolean() } ?? false
-            case "trace": canTrace = try reader.ifUnderstood { try $0.boolean() } ?? false
-            case "store": hasStore = try reader.ifUnderstood { try $0.boolean() } ?? false
-            case "tester": isMITLab = try reader.ifUnderstood { try $0.string() } == "mit"
+            case "parallel": isParallel = try reader.boolean()
+            case "trace": canTrace = try reader.boolean()
+            case "store": hasStore = try reader.boolean()
+            case "tester": isMITLab = try reader.string() == "mit"
             case "guessed":
-                for text in try reader.ifUnderstood({ try $0.strings() }) ?? [] { addGuess(text) }
-            case "options": options = try reader.ifUnderstood { try $0.strings() } ?? []
-            case "points": points = try reader.ifUnderstood { try $0.array(PausePoint.init) } ?? []
+                for text in try reader.strings() { addGuess(text) }
+            case "options": options = try reader.strings()
+            case "points": points = try reader.array(PausePoint.init)
             default: try reader.skipValue()
             }
         }
@@ -107,7 +107,7 @@ package struct PausePoint: Hashable, Sendable {
             case "name": name = try reader.string()
             case "where": location = try reader.string()
             case "before": operation = try reader.choice()
-            case "after": newRole = try reader.ifUnderstood { try Role(&$0) }
+            case "after": newRole = try Role(&reader)
             case "weight": weight = min(max(try reader.integer(), 0), 1_000)
             default: try reader.skipValue()
             }

@@ -47,20 +47,6 @@ package struct JSONReader {
         return elements
     }
 
-    /// Reads a value, or skips it if it has another form. Before the protocol had a field, an
-    /// adapter was free to use its name for something else.
-    package mutating func ifUnderstood<Value>(_ value: (inout JSONReader) throws -> Value)
-        throws(ProtocolError) -> Value?
-    {
-        var attempt = self
-        guard let result = try? value(&attempt) else {
-            try skipValue()
-            return nil
-        }
-        self = attempt
-        return result
-    }
-
     package mutating func integers() throws(ProtocolError) -> [Int] {
         try array { reader throws(ProtocolError) in try reader.integer() }
     }

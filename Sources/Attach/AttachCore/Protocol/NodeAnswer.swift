@@ -35,10 +35,10 @@ package struct NodeAnswer: Hashable, Sendable {
             case "restored": restored = try reader.integer()
             case "applied": applied = try reader.array(AppliedEntry.init)
             case "problems": problems = try reader.array(NodeProblem.init)
-            case "paused": paused = try reader.ifUnderstood { try $0.strings() } ?? []
-            case "store": store = try reader.ifUnderstood { try StoreReport(&$0) }
+            case "paused": paused = try reader.strings()
+            case "store": store = try StoreReport(&reader)
             case "trace": trace = try reader.rawValue()
-            case "abort": abortReason = try reader.ifUnderstood { try $0.string() }
+            case "abort": abortReason = try reader.string()
             default: try reader.skipValue()
             }
         }
@@ -116,8 +116,8 @@ package struct NodeProblem: Hashable, Sendable {
             switch key {
             case "kind": kind = try reader.choice()
             case "message": message = try reader.string()
-            case "test": labTest = try reader.ifUnderstood { try $0.string() }
-            case "function": function = try reader.ifUnderstood { try $0.string() }
+            case "test": labTest = try reader.string()
+            case "function": function = try reader.string()
             case "where": locations = try reader.strings()
             default: try reader.skipValue()
             }

@@ -47,7 +47,7 @@ package struct NodeMessage: Hashable, Sendable {
             case "ok": isSuccess = try reader.boolean()
             case "call": call = try reader.integer()
             case "reply": reply = try reader.integer()
-            case "negative": negatives = try reader.ifUnderstood { try $0.namedIntegers() }
+            case "negative": negatives = try reader.namedIntegers()
             default: try reader.skipValue()
             }
         }

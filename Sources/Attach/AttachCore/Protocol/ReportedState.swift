@@ -27,9 +27,9 @@ package struct ReportedState: Hashable, Sendable {
             case "vote": vote = NodeID(number: try reader.integer())
             case "commit": commit = try reader.integer()
             case "log": log = try ReportedLog(&reader)
-            case "match": matchIndexes = try reader.ifUnderstood { try $0.integers() } ?? []
-            case "next": nextIndexes = try reader.ifUnderstood { try $0.integers() } ?? []
-            case "negative": negatives = try reader.ifUnderstood { try $0.namedIntegers() }
+            case "match": matchIndexes = try reader.integers()
+            case "next": nextIndexes = try reader.integers()
+            case "negative": negatives = try reader.namedIntegers()
             default: try reader.skipValue()
             }
         }

@@ -69,7 +69,7 @@ package struct Trace {
                 case "fields": fields = try reader.array(Value.init)
                 case "sent":
                     sent = try reader.array { r throws(ProtocolError) in try r.array(Value.init) }
-                case "locks": locks = try reader.ifUnderstood { try $0.strings() } ?? []
+                case "locks": locks = try reader.strings()
                 case "cut": isCut = try reader.boolean()
                 default: try reader.skipValue()
                 }
@@ -156,12 +156,14 @@ extension Trace.Line {
             case "result": result = try reader.string()
             case "reads": reads = try reader.array(Trace.Value.init)
             case "writes": writes = try reader.array(Trace.Value.init)
-            default: try reader.ifUnderstood { try readFact(key, &$0) }
+            default: try readFact(key, &reader)
             }
         }
     }
 
-    private mutating func readFact(_ key: JSONReader.Key, _ reader: inout JSONReader) throws {
+    private mutating func readFact(_ key: JSONReader.Key, _ reader: inout JSONReader)
+        throws(ProtocolError)
+    {
         switch key {
         case "does": operation = Trace.Operation(rawValue: try reader.string())
         case "call": call = try reader.integer()

@@ -109,8 +109,8 @@ extension Trace.Value {
             case "old": old = try reader.string()
             case "field": field = try reader.string()
             case "local": local = try reader.string()
-            case "into": into = try reader.ifUnderstood { try $0.string() }
-            case "holds": variable = try reader.ifUnderstood { try $0.choice() as RaftVariable }
+            case "into": into = try reader.string()
+            case "holds": variable = try reader.choice() as RaftVariable
             default: try reader.skipValue()
             }
         }

@@ -32,10 +32,6 @@ public struct RaftLog: Sendable {
                 && committed <= entries.lastIndex,
             "a log \(entries.base)…\(entries.last) cannot have commit \(committed), "
                 + "applied \(applied)")
-        self.init(unchecked: entries, committed: committed, applied: applied)
-    }
-
-    init(unchecked entries: EntryLog, committed: LogIndex, applied: LogIndex) {
         self.entries = entries
         self.committed = committed
         self.applied = applied

@@ -230,8 +230,3 @@ extension Condition: CustomStringConvertible {
         return isOr ? "(\(self))" : description
     }
 }
-
-extension NodeStatus {
-    /// The word that machine-readable output and conditions use.
-    public var roleWord: String { role?.word ?? RoleWord.down.rawValue }
-}

@@ -65,20 +65,20 @@ extension Simulation {
         case .role(let node, _, _): [field("role", of: node, { $0.roleWord })]
         case .number(let node, let number, _, _):
             [field(number.rawValue, of: node) { String($0[number]) }]
-        case .peer(let node, .vote, _, _): [field("vote", of: node, { $0.vote.description })]
-        case .peer(let node, .lead, _, _): [field("lead", of: node, { $0.leader.description })]
-        case .alive(let node, _): [field("alive", of: node) { $0.isAlive ? "yes" : "no" }]
+        case .peer(let node, .vote, _, _): [field("vote", of: node, { $0[.vote].description })]
+        case .peer(let node, .lead, _, _): [field("lead", of: node, { $0[.lead].description })]
+        case .alive(let node, _): [field("alive", of: node) { $0.isUp ? "yes" : "no" }]
         case .committed:
-            nodes.map(NodeStatus.init).filter { $0.knows(.commit) }.map {
-                .field($0.id, NumberField.commit.rawValue, value: String($0.commit))
+            states.filter { $0.commit != nil }.map {
+                .field($0.id, NumberField.commit.rawValue, value: String($0[.commit]))
             }
         case .applied(let index, let subset):
-            statuses(of: subset).filter { $0.applied < index }.map {
-                .field($0.id, NumberField.applied.rawValue, value: String($0.applied))
+            statuses(of: subset).filter { $0[.applied] < index }.map {
+                .field($0.id, NumberField.applied.rawValue, value: String($0[.applied]))
             }
         case .agree:
-            nodes.filter({ $0.isUp }).map(NodeStatus.init).map {
-                .applied($0.id, $0.applied, last: $0.log.last)
+            states.filter({ $0.isUp }).map {
+                .applied($0.id, $0[.applied], last: $0.knownLog.last)
             }
         case .value(let key, _, _, let subset), .noValue(let key, let subset):
             nodeIndices(of: subset).map { index in
@@ -87,7 +87,7 @@ extension Simulation {
                     key: key, value.map { Array($0.prefix(Finding.longestValue)) }, nodes[index].id)
             }
         case .logsEqual(let one, let other):
-            [one, other].compactMap(status(of:)).map { .logEnd($0.id, $0.log.last) }
+            [one, other].compactMap(status(of:)).map { .logEnd($0.id, $0.knownLog.last) }
         }
     }
 
@@ -113,7 +113,7 @@ extension Simulation {
     }
 
     private func field(
-        _ name: String, of reference: NodeReference, _ value: (NodeStatus) -> String
+        _ name: String, of reference: NodeReference, _ value: (NodeState) -> String
     ) -> Finding {
         guard let status = status(of: reference) else { return .noNode(reference) }
         return .field(status.id, name, value: value(status))

@@ -82,13 +82,12 @@ extension Simulation {
         case .number(let node, let field, let comparison, let number):
             status(of: node).map { comparison.holds($0[field], number) } ?? false
         case .peer(let node, let field, let equality, let id):
-            status(of: node).map { equality.holds(field == .vote ? $0.vote : $0.leader, id) }
-                ?? false
-        case .alive(let node, let isAlive): status(of: node)?.isAlive == isAlive
+            status(of: node).map { equality.holds($0[field], id) } ?? false
+        case .alive(let node, let isAlive): status(of: node)?.isUp == isAlive
         case .committed(let index):
             readsPeers ? peersHaveCommitted(index) : lastCommitted.index >= index
         case .applied(let index, let subset):
-            statuses(of: subset).allSatisfy { $0.applied >= index }
+            statuses(of: subset).allSatisfy { $0[.applied] >= index }
         case .agree: liveNodesAgree(readsPeers)
         case .value(let key, let equality, let value, let subset):
             values(of: key, on: subset).allSatisfy { [expected = value.bytes] in
@@ -101,22 +100,22 @@ extension Simulation {
     }
 
     /// How many nodes consider themselves leader.
-    var leaderCount: Int { nodes.count { NodeStatus($0).role == .leader } }
+    var leaderCount: Int { nodes.count { NodeState($0).role == .leader } }
 
     private func peersHaveCommitted(_ index: LogIndex) -> Bool {
         if setup.engine.countsCommitAtOnce { return highestCommitted >= index }
         // Older recordings ask whether a majority knows that the entry is committed.
         let quorum = Quorum(of: newestConfiguration)
-        let holders = quorum.voters.filter { node($0).map(NodeStatus.init)?.commit ?? 0 >= index }
+        let holders = quorum.voters.filter { node($0).map(NodeState.init)?.commit ?? 0 >= index }
         return quorum.isReached(by: NodeSet(holders))
     }
 
     private func liveNodesAgree(_ readsPeers: Bool) -> Bool {
-        let live = nodes.filter({ $0.isUp }).map(NodeStatus.init)
+        let live = states.filter({ $0.isUp })
         guard let first = live.first else { return false }
         // A node that is still loading a snapshot has not applied any of it yet.
         return live.allSatisfy {
-            isSameLog($0, first, readsPeers) && $0.applied == first.applied
+            isSameLog($0, first, readsPeers) && $0[.applied] == first[.applied]
         }
             && nodes.allSatisfy { !$0.isUp || $0.simulatedPeer?.raft.holdsApply != true }
             && (!setup.engine.convergesAfterSnapshots || !isSendingSnapshots)
@@ -134,10 +133,8 @@ extension Simulation {
     }
 
     /// Whether two logs match and end at the same entry; one may be compacted further.
-    private func isSameLog(_ one: NodeStatus?, _ other: NodeStatus?, _ readsPeers: Bool)
-        -> Bool
-    {
-        guard let one = one?.log, let other = other?.log else { return false }
+    private func isSameLog(_ one: NodeState?, _ other: NodeState?, _ readsPeers: Bool) -> Bool {
+        guard let one = one?.knownLog, let other = other?.knownLog else { return false }
         if readsPeers {
             return one.last == other.last
                 && one.digest(at: one.lastIndex) == other.digest(at: other.lastIndex)
@@ -151,32 +148,38 @@ extension Simulation {
             }
     }
 
-    func status(of reference: NodeReference) -> NodeStatus? {
-        resolve(reference).flatMap(node).map(NodeStatus.init)
+    func status(of reference: NodeReference) -> NodeState? {
+        resolve(reference).flatMap(node).map(NodeState.init)
     }
 
     func nodeIndices(of reference: NodeSetReference) -> [Int] {
         resolve(reference).map({ $0.arrayIndex }).filter { $0 < nodes.count }
     }
 
-    func statuses(of reference: NodeSetReference) -> [NodeStatus] {
-        nodeIndices(of: reference).map { NodeStatus(nodes[$0]) }
+    func statuses(of reference: NodeSetReference) -> [NodeState] {
+        nodeIndices(of: reference).map { NodeState(nodes[$0]) }
     }
 }
 
-extension NodeStatus {
+/// The values that a condition reads. An unknown one is a placeholder, which only a recording that
+/// is not strict ever gets to see.
+extension NodeState {
+    var roleWord: String { isUp ? (role ?? .follower).word : RoleWord.down.rawValue }
+
     subscript(field: NumberField) -> Int {
         switch field {
-        case .term: term
-        case .commit: commit
-        case .applied: applied
-        case .first: log.firstIndex
-        case .last: log.lastIndex
-        case .truncated: log.base.index
-        case .deleted: deleted
-        case .snapshot: snapshot.index
+        case .term: term ?? 0
+        case .commit: commit ?? 0
+        case .applied: applied ?? 0
+        case .first: knownLog.firstIndex
+        case .last: knownLog.lastIndex
+        case .truncated: knownLog.base.index
+        case .deleted: deleted ?? knownLog.base.index
+        case .snapshot: snapshot?.index ?? 0
         }
     }
+
+    subscript(field: PeerField) -> NodeID { (field == .vote ? vote : leader) ?? NodeID.none }
 }
 
 extension Simulation {

@@ -8,9 +8,9 @@ extension Simulation {
         guard let status = status(of: field.node) else { return .absent }
         switch field.name {
         case .role: return .word(status.roleWord)
-        case .vote: return .word(status.vote.description)
-        case .lead: return .word(status.leader.description)
-        case .alive: return .word(status.isAlive ? "yes" : "no")
+        case .vote: return .word(status[.vote].description)
+        case .lead: return .word(status[.lead].description)
+        case .alive: return .word(status.isUp ? "yes" : "no")
         case .match, .next:
             guard let leader, let indexes = indexes(of: status.id, at: leader) else {
                 return .absent

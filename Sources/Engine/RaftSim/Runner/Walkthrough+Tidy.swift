@@ -163,10 +163,10 @@ private struct LinearizedBranch {
 extension Simulation {
     /// The node state by which two clusters are compared, whatever engine they run on.
     fileprivate var comparableState: [[Int]] {
-        nodes.map(NodeStatus.init).map { status in
+        states.map { state in
             [
-                status.isAlive ? 1 : 0, status.term, Int(status.vote.rawValue), status.commit,
-                status.applied, status.log.lastIndex, status.log.last.term,
+                state.isUp ? 1 : 0, state[.term], Int(state[.vote].rawValue), state[.commit],
+                state[.applied], state[.last], state.knownLog.last.term,
             ]
         }
     }

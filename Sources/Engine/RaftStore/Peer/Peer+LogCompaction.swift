@@ -4,12 +4,7 @@ extension Peer {
     /// The index up to which this leader would compact every log now; nil if the log is short
     /// enough or that was already proposed. As in TiKV, the entry at the applied index is kept, so
     /// a follower that lacks only that entry needs no snapshot.
-    public func compactionTarget(limit: Int) -> LogIndex? {
-        var peer = self
-        return peer.dueCompaction(limit: limit)
-    }
-
-    /// Like `compactionTarget`. It is `mutating` only so that a peer in an array is not copied.
+    /// It is `mutating` only so that a peer in an array is not copied.
     package mutating func dueCompaction(limit: Int) -> LogIndex? {
         guard raft.role == .leader || raft.options.switches.contains(.localCompaction),
             !raft.holdsApply

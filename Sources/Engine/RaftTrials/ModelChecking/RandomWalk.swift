@@ -107,18 +107,18 @@ struct RandomWalk: Sendable {
         for part in problem.condition.parts { digest.add(problem.holds(part, in: world)) }
         var (leaders, commit) = (0, 0)
         for node in world.nodes {
-            let status = NodeStatus(node)
+            let status = NodeState(node)
             var own = Digest()
-            own.add(status.log.last)
+            own.add(status.knownLog.last)
             own.add(status.role == .leader)
             logs &+= own.bits
-            for number in [status.term, status.commit, Int(status.role?.rawValue ?? .max)] {
-                own.add(number)
-            }
+            own.add(status.term ?? 0)
+            own.add(status.commit ?? 0)
+            own.add(Int(status.role?.rawValue ?? .max))
             details &+= own.bits
             if problem.mentioned.contains(node.id) { digest.add(own.bits) }
             if status.role == .leader { leaders += 1 }
-            commit = max(commit, status.commit)
+            commit = max(commit, status.commit ?? 0)
         }
         let cost = steps.count + 20 * (Int(spent.timeouts) + Int(spent.crashes))
         digest.add(leaders)

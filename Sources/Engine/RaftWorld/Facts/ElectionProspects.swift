@@ -74,11 +74,11 @@ extension Simulation {
     /// A leader with a different entry at this index replaces it only on the nodes that its
     /// AppendEntries reach. If one of these nodes is elected first, the entry survives (Figure 8).
     package func electableHolders(of entry: Position) -> NodeSet {
-        guard let statuses = statuses(knowing: .log) else { return [] }
+        guard let states = states(knowing: .log) else { return [] }
         let electable = copies(of: entry).holders.filter { candidate in
-            let last = statuses[candidate.arrayIndex].log.last
+            let last = states[candidate.arrayIndex].knownLog.last
             let supporters = NodeSet(
-                statuses.filter { last.isUpToDate(with: $0.log.last) }.map(\.id))
+                states.filter { last.isUpToDate(with: $0.knownLog.last) }.map(\.id))
             let quorum = quorum(of: candidate)
             return quorum.voters.contains(candidate) && quorum.isReached(by: supporters)
         }

@@ -104,25 +104,26 @@ public struct BranchComparison: Hashable, Sendable {
     }
 
     package static func differences(_ one: Node, _ other: Node) -> [Difference] {
-        let left = NodeStatus(one)
-        let right = NodeStatus(other)
+        let left = NodeState(one)
+        let right = NodeState(other)
         var found: [Difference] = []
-        func compare(_ subject: Subject, _ value: (NodeStatus) -> Value) {
+        func compare(_ subject: Subject, _ value: (NodeState) -> Value) {
             let (first, second) = (value(left), value(right))
             guard first != second else { return }
             found.append(Difference(node: left.id, subject: subject, one: first, other: second))
         }
         compare(.role) { .role($0.role) }
-        compare(.term) { .number($0.term) }
-        compare(.vote) { .node($0.vote) }
-        compare(.commit) { .number($0.commit) }
-        compare(.applied) { .number($0.applied) }
-        compare(.last) { .place($0.log.last) }
-        if let index = lastCommonIndex(left.log, right.log) {
+        compare(.term) { .number($0.term ?? 0) }
+        compare(.vote) { .node($0.vote ?? NodeID.none) }
+        compare(.commit) { .number($0.commit ?? 0) }
+        compare(.applied) { .number($0.applied ?? 0) }
+        compare(.last) { .place($0.knownLog.last) }
+        if let index = lastCommonIndex(left.knownLog, right.knownLog) {
             found.append(
                 Difference(
                     node: left.id, subject: .logsPart(after: index),
-                    one: entry(index + 1, of: left.log), other: entry(index + 1, of: right.log)))
+                    one: entry(index + 1, of: left.knownLog),
+                    other: entry(index + 1, of: right.knownLog)))
         }
         return found + values(one, other)
     }

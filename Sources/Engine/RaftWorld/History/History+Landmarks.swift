@@ -53,20 +53,20 @@ extension History {
     }
 }
 
-/// These checks run after every move, so they read single fields: building a whole node status
+/// These checks run after every move, so they read single fields: building a whole `NodeState`
 /// would cost more than the move.
 extension Simulation {
     /// The commit index of a node; 0 if it is down.
     func committed(at server: Int) -> LogIndex {
         guard nodes[server].isUp else { return 0 }
-        return nodes[server].observedStatus?.wrappedValue.commit
-            ?? nodes[server].peer.raft.settledCommit
+        if let reported = nodes[server].reportedState { return reported.wrappedValue.commit ?? 0 }
+        return nodes[server].peer.raft.settledCommit
     }
 
     fileprivate func applied(at server: Int) -> LogIndex {
         guard nodes[server].isUp else { return 0 }
-        return nodes[server].observedStatus?.wrappedValue.applied
-            ?? nodes[server].peer.raft.log.applied
+        if let reported = nodes[server].reportedState { return reported.wrappedValue.applied ?? 0 }
+        return nodes[server].peer.raft.log.applied
     }
 
     /// Whether some node that is up has an entry at this index in its log.
@@ -74,7 +74,7 @@ extension Simulation {
         nodes.indices.contains { server in
             guard nodes[server].isUp else { return false }
             let log =
-                nodes[server].observedStatus?.wrappedValue.log
+                nodes[server].reportedState?.wrappedValue.knownLog
                 ?? nodes[server].peer.raft.log.entries
             return log.lastIndex >= index && (term == nil || log.term(at: index) == term)
         }

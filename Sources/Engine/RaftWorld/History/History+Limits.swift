@@ -140,7 +140,7 @@ extension Simulation {
     /// About how many bytes the logs take, which copies share.
     fileprivate var logSize: Int {
         let entries = nodes.reduce(0) {
-            $0 + ($1.observedStatus?.wrappedValue.log.count ?? $1.peer.raft.log.entries.count)
+            $0 + ($1.reportedState?.wrappedValue.knownLog.count ?? $1.peer.raft.log.entries.count)
         }
         return 2 * entries * MemoryLayout<Entry>.stride
     }

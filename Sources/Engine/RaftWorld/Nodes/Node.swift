@@ -12,7 +12,7 @@ public struct Node: Sendable {
     /// The injected bugs, which persist across restarts.
     public internal(set) var bugs = BugSet()
     /// The status of an observed node, from its log output. `peer` is unused in that case.
-    var observedStatus: Shared<NodeStatus>?
+    var reportedState: Shared<NodeState>?
     /// How often it was started.
     public internal(set) var starts = 1
 
@@ -80,7 +80,7 @@ public struct Node: Sendable {
     public var lacksRoom: Bool { isStalled || holdsReady }
 
     /// Which fields of its status are known: all of them, unless the node is only observed.
-    public var known: KnownFields { observedStatus?.wrappedValue.known ?? .all }
+    public var known: KnownFields { reportedState?.wrappedValue.known ?? .all }
 
     public var isRunning: Bool { isUp && !isFrozen }
     public var isDiskFull: Bool { diskFaults.isFull ?? false }

@@ -86,22 +86,15 @@ extension Entry {
     }
 }
 
-extension NodeStatus {
-    /// The status of an observed server, from a single line of its log output.
+extension NodeState {
+    /// The state of an observed server, from a single line of its log output.
     /// - Parameter log: its entries, or only its last position.
     init(_ id: NodeID, saying state: ServerState, log: EntryLog, in configuration: Configuration) {
-        self.id = id
-        self.configuration = configuration
-        isAlive = true
-        role = state.role ?? .follower
-        term = state.term ?? 0
-        vote = state.vote?.server.map { NodeID($0 + 1) } ?? .none
-        commit = state.commit ?? 0
-        applied = state.applied ?? 0
-        self.log = log
-        (stable, deleted) = (log.lastIndex, log.base.index)
-        (leader, snapshot) = (.none, .zero)
-        known = state.knownFields
+        self.init(
+            id: id, isUp: true, role: state.role, term: state.term,
+            vote: state.vote.map { vote in vote.server.map { NodeID($0 + 1) } ?? NodeID.none },
+            leader: nil, commit: state.commit, applied: state.applied, knownLog: log, stable: nil,
+            deleted: nil, snapshot: nil, configuration: configuration, known: state.knownFields)
     }
 }
 

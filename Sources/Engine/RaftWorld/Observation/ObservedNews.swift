@@ -56,44 +56,34 @@ public struct ObservedMisstep: Hashable, Sendable {
         case .problem(let name): name
         }
     }
-
-    /// The violated rule. The value is meaningless where `violatedRule` is nil.
-    @available(*, deprecated, renamed: "violatedRule")
-    public var rule: Rule {
-        get { violatedRule ?? .majority }
-        set { subject = .rule(newValue) }
-    }
 }
 
 /// The changes between two states of a server. The most important comes last and titles the row.
 struct ObservedChange {
     private(set) var news: [ObservedNews] = []
 
-    init(from old: NodeStatus, to new: NodeStatus, logs: (old: EntryLog, new: EntryLog)) {
+    init(from old: NodeState, to new: NodeState, logs: (old: EntryLog, new: EntryLog)) {
         // A field that was unknown does not count as changed.
-        let both = old.known.intersection(new.known)
-        if both.contains(.applied), new.applied > old.applied {
-            news.append(.applied(new.applied, command: nil))
+        if let before = old.applied, let applied = new.applied, applied > before {
+            news.append(.applied(applied, command: nil))
         }
-        if both.contains(.log) { compareLogs(logs.old, logs.new) }
-        if both.contains(.commit), new.commit > old.commit {
-            news.append(.committed(through: new.commit))
+        if old.log != nil, new.log != nil { compareLogs(logs.old, logs.new) }
+        if let before = old.commit, let commit = new.commit, commit > before {
+            news.append(.committed(through: commit))
         }
-        let term = NodeState(new).term
-        let hasNewTerm = both.contains(.term) && old.term != new.term
-        let isNewRole = !both.contains(.role) || old.role != new.role
-        let role = new.knows(.role) ? new.role : nil
-        if role == .follower, isNewRole, old.knows(.role) {
-            news.append(.became(.follower, term: term))
-        } else if hasNewTerm, role == .follower || role == nil {
-            news.append(.termRose(to: new.term))
+        let hasNewTerm = old.term != nil && new.term != nil && old.term != new.term
+        let isNewRole = old.role != new.role
+        if new.role == .follower, isNewRole, old.role != nil {
+            news.append(.became(.follower, term: new.term))
+        } else if hasNewTerm, let term = new.term, new.role == .follower || new.role == nil {
+            news.append(.termRose(to: term))
         }
-        let isNewVote = !old.knows(.vote) || old.vote != new.vote || hasNewTerm
-        if new.knows(.vote), new.vote != .none, new.vote != new.id, isNewVote {
-            news.append(.voted(for: new.vote, term: term))
+        let isNewVote = old.vote != new.vote || hasNewTerm
+        if let vote = new.vote, vote != .none, vote != new.id, isNewVote {
+            news.append(.voted(for: vote, term: new.term))
         }
-        if let role, role != .follower, isNewRole || hasNewTerm {
-            news.append(.became(role, term: term))
+        if let role = new.role, role != .follower, isNewRole || hasNewTerm {
+            news.append(.became(role, term: new.term))
         }
     }
 

@@ -26,12 +26,14 @@ struct ReportedCommits: Sendable {
 
     /// Records the entries that a node is the first to report as committed.
     /// - Parameter old: its previous report, which has the entries that it has just compacted.
-    mutating func extend(with new: NodeStatus, after old: NodeStatus) {
-        guard new.commit > last.index else { return }
-        if old.log.matches(new.log.base) {
-            extend(through: min(new.commit, new.log.base.index), from: old.log, in: new.term)
+    mutating func extend(with new: NodeState, after old: NodeState) {
+        guard let commit = new.commit, commit > last.index else { return }
+        let log: EntryLog = new.knownLog
+        let term: Term = new.term ?? 0
+        if old.knownLog.matches(log.base) {
+            extend(through: min(commit, log.base.index), from: old.knownLog, in: term)
         }
-        extend(through: new.commit, from: new.log, in: new.term)
+        extend(through: commit, from: log, in: term)
     }
 
     private mutating func extend(through commit: LogIndex, from log: EntryLog, in term: Term) {

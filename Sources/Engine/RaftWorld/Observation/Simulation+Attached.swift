@@ -187,9 +187,9 @@ extension Simulation {
         case .goOn: observation?.stoppingFinding = nil
         case .links(let links): _ = change(links, into: &trace)
         case .campaign(let id):
-            record(.electionTimedOut(term: seen(id.arrayIndex).term), at: id, into: &trace)
+            record(.electionTimedOut(term: seen(id.arrayIndex).term ?? 0), at: id, into: &trace)
         case .beat(let id):
-            record(.heartbeatDue(term: seen(id.arrayIndex).term), at: id, into: &trace)
+            record(.heartbeatDue(term: seen(id.arrayIndex).term ?? 0), at: id, into: &trace)
         case .message(let number, let order):
             if let flight = network.flight(number) { take(order, on: flight, into: &trace) }
         default: break

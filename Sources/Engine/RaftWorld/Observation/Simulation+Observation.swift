@@ -107,46 +107,47 @@ extension Simulation {
             log = EntryLog(base: Position(index: end.index, term: term))
         }
         observation?.logs[server] = reported.map { ($0, log) }
-        let logs = (old: before?.derived ?? old.log, new: log)
+        let logs = (old: before?.derived ?? old.knownLog, new: log)
         // A snapshot from the leader may end in another entry than the log had at that index.
         if let reported, let term = reported.baseTerm, term != log.base.term {
             log = observation?.log(reported, after: log, nil) ?? log
         }
-        let new = NodeStatus(id, saying: state, log: log, in: setup.configuration)
-        nodes[server].observedStatus = Shared(wrappedValue: new)
-        if new.role != .leader || new.term != old.term { observation?.indexes[server] = [] }
+        let new = NodeState(id, saying: state, log: log, in: setup.configuration)
+        nodes[server].reportedState = Shared(wrappedValue: new)
+        let term: Term = new.term ?? 0
+        if new.role != .leader || term != old.term ?? 0 { observation?.indexes[server] = [] }
         observation?.commits.extend(with: new, after: old)
-        if new.role == .leader, new.term > observation?.latestWin?.term ?? 0 {
-            observation?.latestWin = ElectionWin(node: id, term: new.term)
+        if new.role == .leader, term > observation?.latestWin?.term ?? 0 {
+            observation?.latestWin = ElectionWin(node: id, term: term)
         }
         for news in ObservedChange(from: old, to: new, logs: logs).news {
             record(.observed(news), at: id, into: &trace)
         }
         guard source == .log else { return }
-        noteRole(after: NodeState(old))
+        noteRole(after: old)
         // The log may not show the replies to a leader, but a commit proves them.
-        if old.role == .leader, new.role == .leader, new.commit > old.commit {
-            campaigns.follow(id, in: new.term, by: quorum.voters, quorum)
+        if old.role == .leader, new.role == .leader, new.commit ?? 0 > old.commit ?? 0 {
+            campaigns.follow(id, in: term, by: quorum.voters, quorum)
         }
     }
 
     /// The state that a server last reported, even if it is down now.
-    func seen(_ server: Int) -> NodeStatus {
-        nodes[server].observedStatus?.wrappedValue ?? NodeStatus(nodes[server])
+    func seen(_ server: Int) -> NodeState {
+        nodes[server].reportedState?.wrappedValue ?? NodeState(nodes[server])
     }
 
     /// Resets what is known about a server that has just started.
     mutating func forget(_ server: Int) {
-        nodes[server].observedStatus = Shared(
-            wrappedValue: NodeStatus(
+        nodes[server].reportedState = Shared(
+            wrappedValue: NodeState(
                 nodes[server].id, saying: ServerState(), log: EntryLog(), in: setup.configuration))
         observation?.logs[server] = nil
     }
 
     /// The live leader with the highest term, according to the logs.
     var observedLeader: NodeID? {
-        nodes.map(NodeStatus.init).filter { $0.role == .leader }
-            .max { ($0.term, $1.id) < ($1.term, $0.id) }?.id
+        states.filter { $0.role == .leader }
+            .max { ($0.term ?? 0, $1.id) < ($1.term ?? 0, $0.id) }?.id
     }
 
     // MARK: Messages

@@ -1,14 +1,13 @@
 import RaftCore
 import RaftStore
 
-/// What is known about a node of any kind of cluster. A nil field is unknown.
-///
-/// `NodeStatus` has the same fields for the library's clients, with placeholders for unknown ones.
+/// What is known about a node: from memory if it is up, from its disk if it is down, and from its
+/// reports if it is observed. A nil field is unknown.
 package struct NodeState: Sendable {
     package let id: NodeID
-    package let isUp: Bool
+    package internal(set) var isUp: Bool
     /// Also nil while the node is down.
-    package let role: Role?
+    package internal(set) var role: Role?
     package let term: Term?
     /// `NodeID.none` if it has not voted.
     package let vote: NodeID?
@@ -16,41 +15,70 @@ package struct NodeState: Sendable {
     package let leader: NodeID?
     package let commit: LogIndex?
     package let applied: LogIndex?
-    /// The last entry, which is all that some log output mentions.
-    package let last: Position?
-    package let lastIndex: LogIndex?
-    /// The term of its base is 0 if the term of the last compacted entry is unknown.
-    package let log: EntryLog?
+    /// As much of the log as is known. If only its last entry is, that looks like a compacted log,
+    /// and if nothing is, like an empty one.
+    package let knownLog: EntryLog
     /// The last index that is on disk, and the last one that has been deleted from it.
     package let stable: LogIndex?
     package let deleted: LogIndex?
     /// The newest stored snapshot.
     package let snapshot: Position?
     package let configuration: Configuration
+    package let known: KnownFields
+
+    /// The term of its base is 0 if the term of the last compacted entry is unknown.
+    package var log: EntryLog? { known.contains(.log) ? knownLog : nil }
+
+    package var lastIndex: LogIndex? { known.contains(.last) ? knownLog.lastIndex : nil }
+
+    /// The last entry, which is all that some log output mentions.
+    package var last: Position? {
+        let end: Position = knownLog.last
+        let lacksTerm: Bool = end.index > 0 && end.term == 0
+        return known.contains(.last) && !lacksTerm ? end : nil
+    }
 
     /// Whether everything about it is known, including its commands, timers and disk.
     package var isSimulated: Bool { stable != nil }
 
-    package init(_ node: borrowing Node) { self.init(NodeStatus(node)) }
-
-    init(_ status: NodeStatus) {
-        func known<Value>(_ field: KnownFields, _ value: Value) -> Value? {
-            status.knows(field) ? value : nil
-        }
-        (id, isUp, role) = (status.id, status.isAlive, status.knows(.role) ? status.role : nil)
-        (term, vote) = (known(.term, status.term), known(.vote, status.vote))
-        (commit, applied) = (known(.commit, status.commit), known(.applied, status.applied))
-        (lastIndex, log) = (known(.last, status.log.lastIndex), known(.log, status.log))
-        configuration = status.configuration
-        let end = status.log.last
-        last = end.index > 0 && end.term == 0 ? nil : known(.last, end)
-        (leader, snapshot) = (known(.inside, status.leader), known(.inside, status.snapshot))
-        (stable, deleted) = (known(.inside, status.stable), known(.inside, status.deleted))
-    }
-
     /// The term of an entry; nil if the node lacks the entry, or its term is unknown.
     package func term(at index: LogIndex) -> Term? {
         log?.term(at: index) ?? (last?.index == index ? last?.term : nil)
+    }
+}
+
+extension NodeState {
+    // Borrowed, not copied: a node is large, and this is called many times per frame.
+    package init(_ node: borrowing Node) {
+        guard let reported = node.reportedState else {
+            self.init(inside: node, node.peer.raft, node.peer.disk)
+            return
+        }
+        self = reported.wrappedValue
+        isUp = node.isUp
+        // A node that is down keeps the state that it last reported.
+        if !node.isUp { role = nil }
+    }
+
+    private init(inside node: borrowing Node, _ raft: borrowing Raft, _ disk: borrowing Disk) {
+        let hardState = node.isUp ? raft.hardState : disk.raft.durable.local.hardState
+        let applied = node.isUp ? raft.log.applied : disk.keyValue.durable.apply.applied.index
+        known = .all
+        id = node.id
+        isUp = node.isUp
+        deleted = disk.raft.durable.entries.base.index
+        role = node.isUp ? raft.role : nil
+        term = hardState.term
+        vote = hardState.vote
+        leader = node.isUp ? raft.leader : NodeID.none
+        knownLog = node.isUp ? raft.log.entries : disk.log
+        stable = node.isUp ? raft.log.stable : knownLog.lastIndex
+        self.applied = applied
+        // As a restart would find it: the stored commit index may lag behind what it committed.
+        commit = max(hardState.commit, knownLog.base.index, applied)
+        configuration =
+            node.isUp ? raft.configuration : disk.keyValue.durable.region.region.configuration
+        snapshot = (node.isUp ? raft.storedSnapshot : disk.snapshot?.metadata)?.position ?? .zero
     }
 }
 
@@ -77,7 +105,7 @@ package struct FollowerIndexes: Hashable, Sendable {
 extension Node {
     /// Everything inside a simulated node: its Raft module, ready loop and disk. Nil for a node
     /// that is attached or read from a log, whose `peer` is blank.
-    package var simulatedPeer: Peer? { observedStatus == nil ? peer : nil }
+    package var simulatedPeer: Peer? { reportedState == nil ? peer : nil }
 
     // These are read for every step of an export, where a copy of the peer would cost too much.
 
@@ -99,6 +127,11 @@ extension Node {
 
 extension Simulation {
     package var states: [NodeState] { nodes.map(NodeState.init) }
+
+    /// - Returns: nil unless every node reports these fields.
+    package func states(knowing fields: KnownFields) -> [NodeState]? {
+        nodes.allSatisfy { $0.known.contains(fields) } ? states : nil
+    }
 
     /// - Precondition: The node exists.
     package func state(of id: NodeID) -> NodeState { NodeState(nodes[id.arrayIndex]) }

@@ -15,17 +15,8 @@ import RaftStore
 extension Simulation {
     /// For code that has something else to do if access is refused.
     package var access: SimulatorAccess? { try? SimulatorAccess(to: self) }
-
-    package func statuses(_: SimulatorAccess) -> [NodeStatus] { nodes.map(NodeStatus.init) }
-
-    /// - Returns: nil unless every node reports these fields. The others may hold placeholders.
-    package func statuses(knowing fields: KnownFields) -> [NodeStatus]? {
-        nodes.allSatisfy { $0.known.contains(fields) } ? nodes.map(NodeStatus.init) : nil
-    }
 }
 
 extension Node {
     @inlinable package func peer(_: SimulatorAccess) -> Peer { peer }
-
-    package func status(_: SimulatorAccess) -> NodeStatus { NodeStatus(self) }
 }

@@ -206,23 +206,6 @@ extension Simulation {
         }
     }
 
-    /// The candidates that can still win their term, with the votes that they have and those in
-    /// flight to them.
-    public var possibleWinners: NodeSet {
-        var winners = NodeSet()
-        for server in nodes.indices where nodes[server].isUp {
-            guard nodes[server].peer.raft.role == .candidate else { continue }
-            let id = NodeID(server + 1)
-            var open = NodeSet()
-            for voter in nodes[server].peer.raft.configuration.electors
-            where [.given, .underWay].contains(prospect(of: voter, for: id)) {
-                open.insert(voter)
-            }
-            if nodes[server].peer.raft.quorum.isReached(by: open) { winners.insert(id) }
-        }
-        return winners
-    }
-
     /// The members that are in a later term than a leader and will never tell it: under etcd's
     /// rules they ignore its messages, and they would not ask for its vote.
     package func silentPeers(of id: NodeID) -> NodeSet {

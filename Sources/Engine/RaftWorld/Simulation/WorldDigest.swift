@@ -60,17 +60,19 @@ extension Simulation {
         if node.peer.phase != .idle { digest.add(node.phaseEndsAt.microseconds) }
         if !node.peer.writes.isEmpty { digest.add(node.write.end.microseconds) }
         if node.holdsReady { digest.add(true) }
-        if let seen = node.observedStatus { return add(seen.wrappedValue, to: &digest) }
+        if let seen = node.reportedState { return add(seen.wrappedValue, to: &digest) }
         if node.isUp { node.peer.add(to: &digest) } else { node.peer.disk.add(to: &digest) }
     }
 
-    private func add(_ seen: NodeStatus, to digest: inout Digest) {
-        for number in [Int(seen.known.rawValue), seen.term, seen.commit, seen.applied] {
-            digest.add(number)
-        }
-        digest.add(UInt64(seen.role?.rawValue ?? 0))
-        digest.add(seen.vote)
-        digest.add(observation?.logs[seen.id.arrayIndex]?.derived ?? seen.log)
+    /// Recordings depend on the placeholders for unknown fields.
+    private func add(_ seen: NodeState, to digest: inout Digest) {
+        digest.add(Int(seen.known.rawValue))
+        digest.add(seen.term ?? 0)
+        digest.add(seen.commit ?? 0)
+        digest.add(seen.applied ?? 0)
+        digest.add(UInt64((seen.role ?? .follower).rawValue))
+        digest.add(seen.vote ?? NodeID.none)
+        digest.add(observation?.logs[seen.id.arrayIndex]?.derived ?? seen.knownLog)
     }
 }
 

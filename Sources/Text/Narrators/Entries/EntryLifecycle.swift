@@ -70,9 +70,9 @@ package struct EntryLifecycle: Sendable {
     package let isDurable: Bool
     /// The last time that the node deleted its entry at this index because of a conflict.
     package private(set) var replaced: Replacement?
-    /// Each node's term at the index according to the events so far; `statuses` is the final state.
+    /// Each node's term at the index according to the events so far; `states` is the final state.
     private var terms: [NodeID: Term] = [:]
-    private let statuses: [NodeStatus]
+    private let states: [NodeState]
 
     /// - Parameters:
     ///   - node: whose log to look at. If it has no entry at `index`, the leader's entry is used,
@@ -83,25 +83,25 @@ package struct EntryLifecycle: Sendable {
         _ index: LogIndex, on node: NodeID, in history: History, events: Window<Event>? = nil
     ) {
         let world = history.world
-        guard let access = world.access else { return nil }
-        let statuses = world.statuses(access)
-        guard statuses.indices.contains(node.arrayIndex) else { return nil }
-        let own = statuses[node.arrayIndex]
-        let leader = world.currentLeader.map { statuses[$0.arrayIndex] }
+        guard world.access != nil else { return nil }
+        let states = world.states
+        guard states.indices.contains(node.arrayIndex) else { return nil }
+        let own = states[node.arrayIndex]
+        let leader = world.currentLeader.map { states[$0.arrayIndex] }
         let committed = world.committedEntry(at: index).map { world.copies(of: $0).holders } ?? []
         let preferred =
-            [own] + [leader].compactMap(\.self) + statuses.filter { committed.contains($0.id) }
-        let source = (preferred + statuses).first {
-            $0.log.firstIndex <= index && index <= $0.log.lastIndex
+            [own] + [leader].compactMap(\.self) + states.filter { committed.contains($0.id) }
+        let source = (preferred + states).first {
+            $0.knownLog.firstIndex <= index && index <= $0.knownLog.lastIndex
         }
         guard let source else { return nil }
-        let entry = source.log[index]
+        let entry = source.knownLog[index]
         let position = Position(index: index, term: entry.term)
         self.node = node
         self.position = position
         payload = entry.displayPayload
         isHere = source.id == node
-        self.statuses = statuses
+        self.states = states
         let fate = world.fate(of: position)
         isCommitted = fate.isCommitted
         successor = if case .superseded(let other) = fate { other } else { nil }
@@ -124,8 +124,8 @@ package struct EntryLifecycle: Sendable {
     /// A node's term at the index: according to the last event about it, or else its current log.
     private func term(on node: NodeID) -> Term? {
         if let known = terms[node] { return known }
-        guard statuses.indices.contains(node.arrayIndex) else { return nil }
-        let log = statuses[node.arrayIndex].log
+        guard states.indices.contains(node.arrayIndex) else { return nil }
+        let log = states[node.arrayIndex].knownLog
         return log.term(at: position.index)
             ?? (log.base.index > position.index && isCommitted ? position.term : nil)
     }

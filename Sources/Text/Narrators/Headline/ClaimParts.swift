@@ -10,17 +10,19 @@ package struct CrashLoss: Hashable, Sendable {
 
     /// - Parameter node: a node that is down. Its `Raft` value still shows what was in its memory.
     package init(of node: Node, _ access: SimulatorAccess) {
-        let (raft, disk) = (node.peer(access).raft, node.status(access))
+        let raft = node.peer(access).raft
+        let stored = node.peer(access).disk.raft.durable.local.hardState
+        let storedLog = node.peer(access).disk.log
         let log = raft.log.entries
         var lastStored = log.lastIndex
-        while lastStored > max(log.base.index, disk.log.base.index),
-            disk.log.term(at: lastStored) != log.term(at: lastStored)
+        while lastStored > max(log.base.index, storedLog.base.index),
+            storedLog.term(at: lastStored) != log.term(at: lastStored)
         {
             lastStored -= 1
         }
         if lastStored < log.lastIndex { entries = lastStored + 1...log.lastIndex }
-        if raft.term > disk.term { term = raft.term }
-        if raft.vote != .none, raft.term > disk.term || raft.vote != disk.vote { vote = raft.vote }
+        if raft.term > stored.term { term = raft.term }
+        if raft.vote != .none, term != nil || raft.vote != stored.vote { vote = raft.vote }
     }
 
     /// How many entries, terms and votes are lost.

@@ -37,9 +37,9 @@ package struct HeadlineEvent: Sendable {
         switch topic {
         case .cannotStart, .lacksCommitted, .crashed, .crashedWriting: return role == nil
         case .wiped:
-            let status = world.nodes[index].status(access)
-            return status.log.isEmpty && status.term <= status.log.base.term
-        case .added: return world.nodes[index].status(access).log.lastIndex == 0
+            let state = world.state(of: subject)
+            return state.knownLog.isEmpty && state.term ?? 0 <= state.knownLog.base.term
+        case .added: return world.state(of: subject).lastIndex == 0
         case .destroyed: return world.nodes[index].peer(access).isDestroyed
         case .frozen: return world.nodes[index].isFrozen
         case .thawed: return world.nodes[index].isRunning

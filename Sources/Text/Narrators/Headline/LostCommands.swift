@@ -41,7 +41,7 @@ extension Simulation {
 extension Node {
     /// Whether an entry is in its log, still on its disk, or in its queue.
     fileprivate func mayRecover(_ entry: Position, _ access: SimulatorAccess) -> Bool {
-        status(access).log.matches(entry) || peer(access).disk.log.matches(entry)
+        NodeState(self).knownLog.matches(entry) || peer(access).disk.log.matches(entry)
             || hasQueued(entry)
     }
 }

@@ -427,7 +427,7 @@ struct StoryActionBuilder: Localizing {
     {
         guard context.isStory, ["getsRequest", "answersRead", "allowsRead"].contains(action.name),
             let raft = world.node(id)?.peer(access).raft, raft.role == .leader,
-            let newest = world.nodes.map({ $0.status(access).term }).max(), newest > raft.term
+            let newest = world.states.compactMap({ $0.term }).max(), newest > raft.term
         else { return nil }
         return StoryAction("stillLeads", ["term": newest], claim: .staleLeader(newest: newest))
     }

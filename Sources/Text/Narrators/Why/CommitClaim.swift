@@ -50,16 +50,16 @@ extension CommitClaim {
     /// - Parameter id: the node whose entry is meant; if it has none, the committed one or a
     ///   leader's is meant.
     package static func whyNot(_ index: LogIndex, on id: NodeID?, in world: Simulation) -> [Self] {
-        guard let statuses = world.statuses(knowing: [.log, .commit]) else { return [] }
-        let longest = statuses.map { $0.log.lastIndex }.max() ?? 0
+        guard let states = world.states(knowing: [.log, .commit]) else { return [] }
+        let longest = states.compactMap { $0.lastIndex }.max() ?? 0
         guard index <= longest else { return [.noEntry(index, longestLog: longest)] }
         func entry(at node: NodeID?) -> Position? {
-            statuses.first { $0.id == node }?.log.term(at: index)
+            states.first { $0.id == node }?.knownLog.term(at: index)
                 .map { Position(index: index, term: $0) }
         }
         let atLeaders = world.leaders.compactMap { entry(at: $0.id) }
         let holders = Self.holders(
-            index, NodeSet(statuses.filter { $0.log.lastIndex >= index }.map(\.id)))
+            index, NodeSet(states.filter { $0.knownLog.lastIndex >= index }.map(\.id)))
         if let meant = entry(at: id) ?? world.committedEntry(at: index) ?? atLeaders.first {
             if let claims = verdict(on: meant, at: id, world) { return claims }
             if let leader = world.leader(counting: meant, preferring: id) {
@@ -69,7 +69,7 @@ extension CommitClaim {
         guard let leader = world.currentLeader else { return [holders, .noLeader] }
         return [
             holders,
-            .notAtLeader(index, leader: leader, last: statuses[leader.arrayIndex].log.last),
+            .notAtLeader(index, leader: leader, last: states[leader.arrayIndex].knownLog.last),
         ]
     }
 

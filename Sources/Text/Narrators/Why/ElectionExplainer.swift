@@ -10,17 +10,18 @@ package struct ElectionExplainer: Localizing {
 
     package func whyNoVote(of id: NodeID, in world: Simulation) -> TextPage {
         guard let node = world.node(id),
-            let status = world.statuses(knowing: [.term, .vote])?[id.arrayIndex]
+            let state = world.states(knowing: [.term, .vote])?[id.arrayIndex],
+            let term = state.term, let vote = state.vote
         else { return TextPage(title: l10n.name(id), lines: []) }
         var lines = [say("why.hasDecidedAboutNo", ["id": id])]
         if !node.isRunning {
             lines.append(WhyExplainer(l10n).stopped(id, isFrozen: node.isFrozen))
         }
         lines.append(
-            say("why.itsTermIsAnd", ["term": status.term]) + " "
-                + (status.vote == .none
+            say("why.itsTermIsAnd", ["term": term]) + " "
+                + (vote == .none
                     ? say("why.itsVoteIsNot")
-                    : say("why.itVotedFor", ["vote": l10n.name(status.vote, by: id)]))
+                    : say("why.itVotedFor", ["vote": l10n.name(vote, by: id)]))
         )
         let asking = world.network.flights.filter {
             $0.message.to == id && ($0.message.kind == .vote || $0.message.kind == .preVote)

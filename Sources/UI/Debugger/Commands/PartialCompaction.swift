@@ -3,9 +3,11 @@ import RaftSim
 
 /// A `compact` command that stopped before the index it asked for.
 package struct PartialCompaction {
-    private let node: NodeStatus
+    private let node: NodeID
     private let requested: LogIndex
-    /// Whether the stored snapshot limits compaction. Otherwise the applied index does.
+    private let reached: LogIndex
+    /// The index of the stored snapshot or the applied index, whichever limits compaction.
+    private let limit: LogIndex
     private let needsSnapshot: Bool
 
     /// - Parameter world: the simulation after the command.
@@ -13,18 +15,20 @@ package struct PartialCompaction {
         guard case .compact(let reference, let index) = command, let access = world.access,
             let found = world.resolve(reference).flatMap(world.node), found.isRunning
         else { return nil }
-        (node, requested) = (found.status(access), index)
+        let raft = found.peer(access).raft
+        node = found.id
+        requested = index
+        reached = raft.log.entries.base.index
         needsSnapshot = !world.isTimed || !found.peer(access).isDurable
-        let limit = needsSnapshot ? node.snapshot.index : node.applied - 1
-        guard (limit..<max(limit, requested)).contains(node.log.base.index) else { return nil }
+        limit = needsSnapshot ? raft.storedSnapshot?.position.index ?? 0 : raft.log.applied
+        // The entry at the applied index is kept.
+        let furthest = needsSnapshot ? limit : limit - 1
+        guard (furthest..<max(furthest, requested)).contains(reached) else { return nil }
     }
 
     package func sentence(_ l10n: Localizer) -> String {
         l10n.say(
             needsSnapshot ? "notice.compactedToSnapshot" : "notice.compactedToApplied",
-            [
-                "node": node.id, "reached": node.log.base.index, "asked": requested,
-                "limit": needsSnapshot ? node.snapshot.index : node.applied,
-            ])
+            ["node": node, "reached": reached, "asked": requested, "limit": limit])
     }
 }

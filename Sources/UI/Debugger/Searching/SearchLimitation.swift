@@ -18,7 +18,7 @@ package enum SearchLimitation: String, CaseIterable, Sendable {
         -> Bool
     {
         let (options, isTimed) = (world.options, world.isTimed)
-        guard let nodes = world.statuses(knowing: [.log, .commit]) else { return false }
+        guard let nodes = world.states(knowing: [.log, .commit]) else { return false }
         let links = nodes.flatMap { from in nodes.map { world.network[from.id, $0.id].faults } }
         switch self {
         case .stands: return world.violation != nil
@@ -32,17 +32,17 @@ package enum SearchLimitation: String, CaseIterable, Sendable {
         case .noCompaction:
             // Each step and each waiting request may append an entry.
             let growth = bounds.depth + world.count(of: .waiting)
-            let last = (nodes.map(\.log.lastIndex).max() ?? 0) + growth
-            let isNear = nodes.contains { last - $0.log.base.index > options.gcLimit }
+            let last = (nodes.map(\.knownLog.lastIndex).max() ?? 0) + growth
+            let isNear = nodes.contains { last - $0.knownLog.base.index > options.gcLimit }
             return isTimed && options.gcTick > .zero && isNear
                 || conditions.contains(where: \.isAboutCompaction)
         case .instantWrites:
             return isTimed
                 && world.nodes.contains { ($0.diskFaults.latency ?? options.disk).high > .zero }
         case .noResending:
-            let compacted = nodes.map(\.log.base.index).max() ?? 0
-            return isTimed
-                && (world.count(of: .transfers) > 0 || nodes.contains { $0.commit < compacted })
+            let compacted = nodes.map(\.knownLog.base.index).max() ?? 0
+            let needsSnapshot = nodes.contains { $0.commit ?? 0 < compacted }
+            return isTimed && (world.count(of: .transfers) > 0 || needsSnapshot)
         case .noDuplicates:
             return isTimed
                 && (options.duplicate > 0 || options.corrupt > 0

@@ -5,18 +5,16 @@
 package enum StyleRole: UInt8, CaseIterable, Sendable {
     case background, text, textDim
     case border, borderFocus, title, titleFocus
-    case status, statusRecord, statusPaused
     case hint, hintKey
-    case selection, selectionUnfocused, cursor, match
-    case menu, scrollbar, prompt
+    case selection, cursor, match
+    case menu, prompt
     case notice, noticeWarning, noticeError
     case role, roleLeader, roleCandidate, rolePreCandidate, roleFollower, roleLearner
     case roleDown, rolePaused
     case row
-    case log, logCommitted, logApplied, logUncommitted, logConflict, logMissing, logSnapshot
-    case logBoundary, logGround
+    case log, logCommitted, logUncommitted, logConflict, logSnapshot
     case logTerm0, logTerm1, logTerm2, logTerm3, logTerm4, logTerm5, logTerm6, logTerm7
-    case timer, timerLow, timerMid, timerHigh
+    case timer, timerLow
     case message, messageVote, messageAppend, messageHeartbeat, messageSnapshot
     case messageReply, messageReplyOK, messageReplyNo, messageLost, messageDelayed
     case link, linkUp, linkCut
@@ -62,12 +60,10 @@ extension StyleRole {
         (.background, "background", " "), (.text, "text", "."), (.textDim, "text.dim", ","),
         (.border, "border", "-"), (.borderFocus, "border.focus", "="),
         (.title, "title", "t"), (.titleFocus, "title.focus", "T"),
-        (.status, "status", "s"), (.statusRecord, "status.record", "r"),
-        (.statusPaused, "status.paused", "p"),
         (.hint, "hint", "h"), (.hintKey, "hint.key", "k"),
-        (.selection, "selection", ">"), (.selectionUnfocused, "selection.unfocused", "<"),
+        (.selection, "selection", ">"),
         (.cursor, "cursor", "_"), (.match, "match", "/"),
-        (.menu, "menu", "m"), (.scrollbar, "scrollbar", "|"), (.prompt, "prompt", ":"),
+        (.menu, "menu", "m"), (.prompt, "prompt", ":"),
         (.notice, "notice", "n"), (.noticeWarning, "notice.warning", "w"),
         (.noticeError, "notice.error", "!"),
         (.role, "role", "R"), (.roleLeader, "role.leader", "L"),
@@ -76,16 +72,14 @@ extension StyleRole {
         (.roleLearner, "role.learner", "N"), (.roleDown, "role.down", "X"),
         (.rolePaused, "role.paused", "Z"), (.row, "row", "l"),
         (.log, "log", "g"), (.logCommitted, "log.committed", "c"),
-        (.logApplied, "log.applied", "a"), (.logUncommitted, "log.uncommitted", "u"),
-        (.logConflict, "log.conflict", "x"), (.logMissing, "log.missing", "o"),
-        (.logSnapshot, "log.snapshot", "S"), (.logBoundary, "log.boundary", "b"),
-        (.logGround, "log.ground", "z"),
+        (.logUncommitted, "log.uncommitted", "u"),
+        (.logConflict, "log.conflict", "x"),
+        (.logSnapshot, "log.snapshot", "S"),
         (.logTerm0, "log.term.0", "0"), (.logTerm1, "log.term.1", "1"),
         (.logTerm2, "log.term.2", "2"), (.logTerm3, "log.term.3", "3"),
         (.logTerm4, "log.term.4", "4"), (.logTerm5, "log.term.5", "5"),
         (.logTerm6, "log.term.6", "6"), (.logTerm7, "log.term.7", "7"),
-        (.timer, "timer", "i"), (.timerLow, "timer.low", "("), (.timerMid, "timer.mid", ")"),
-        (.timerHigh, "timer.high", "8"),
+        (.timer, "timer", "i"), (.timerLow, "timer.low", "("),
         (.message, "msg", "M"), (.messageVote, "msg.vote", "v"),
         (.messageAppend, "msg.append", "A"), (.messageHeartbeat, "msg.heartbeat", "H"),
         (.messageSnapshot, "msg.snapshot", "I"), (.messageReply, "msg.reply", "Y"),

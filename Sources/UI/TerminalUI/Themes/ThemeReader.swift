@@ -18,7 +18,7 @@ extension Theme {
             accessibility: reader.accessibility,
             paper: reader.paper, styles: ColorDepth.allCases.map(reader.styles),
             chosenFills: reader.chosenFills)
-        return (theme, reader.problems.filter { !inherited.contains($0) })
+        return (theme, reader.problems.filter { !inherited.contains($0) }.joiningUnknownKeys)
     }
 }
 
@@ -267,7 +267,6 @@ extension ThemeReader {
     }
 
     private mutating func report(_ path: String, unknown key: String, among names: [String]) {
-        let nearest = SpellingSuggester.nearest(to: key, among: names)
-        problems.report(.unknownKey(nearest: nearest), at: path)
+        problems.report(.unknownKey(key, among: names), at: path)
     }
 }

@@ -47,9 +47,6 @@ struct BenchCommand: ParsableCommand, ValidatedCommand {
 
     func run() throws {
         let earlier = try compare.map(BenchReport.read)
-        if let compare, earlier?.rounds == nil {
-            printError(say("cli.bench.lessWork", ["file": ScriptFile.name(of: compare)]))
-        }
         if !Raftarium.isOptimized { printError(say("cli.bench.notOptimised")) }
         if exports { return try measureExports() }
         if why { return try measureWhy() }
@@ -73,7 +70,7 @@ struct BenchCommand: ParsableCommand, ValidatedCommand {
         for facts in [false, true] {
             for kind in [RoundResults.Kind.idleTick, .election] {
                 let results = try measure(kind, withFacts: facts)
-                report.rounds?.append(results)
+                report.rounds.append(results)
                 show(results.line, results.median, earlier?.median(like: results))
             }
         }

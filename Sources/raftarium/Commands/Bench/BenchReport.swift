@@ -4,9 +4,8 @@ import Platform
 /// What `raftarium bench` has measured: one JSON object, which a later run can be compared with.
 struct BenchReport: Codable {
     var commits: [CommitResults] = []
-    /// Results from earlier versions have neither this nor `rounds`.
-    var commitsWithFacts: [CommitResults]? = []
-    var rounds: [RoundResults]? = []
+    var commitsWithFacts: [CommitResults] = []
+    var rounds: [RoundResults] = []
     var steps = StepResults(stepsPerSecond: [], median: 0, eventsPerStep: 0)
     /// Rates of steps without facts and checks, and of explored states; nil in older results.
     var bareStepsPerSecond: Double?
@@ -27,20 +26,18 @@ struct BenchReport: Codable {
     }
 
     mutating func add(_ results: CommitResults, withFacts: Bool) {
-        if withFacts { commitsWithFacts?.append(results) } else { commits.append(results) }
+        if withFacts { commitsWithFacts.append(results) } else { commits.append(results) }
     }
 
-    /// The matching median in this report. Earlier versions left out part of the work of a commit,
-    /// so their results are not comparable and give nil.
+    /// The matching median in this report.
     func median(like results: CommitResults, withFacts: Bool) -> Double? {
-        guard rounds != nil else { return nil }
-        return (withFacts ? commitsWithFacts : commits)?.first {
+        (withFacts ? commitsWithFacts : commits).first {
             $0.nodes == results.nodes && $0.batch == results.batch && $0.bytes == results.bytes
         }?.median
     }
 
     func median(like results: RoundResults) -> Double? {
-        rounds?.first { $0.kind == results.kind && $0.facts == results.facts }?.median
+        rounds.first { $0.kind == results.kind && $0.facts == results.facts }?.median
     }
 
     /// Costs are compared only if they were measured over the same number of entries or steps.
@@ -57,10 +54,10 @@ struct BenchReport: Codable {
         report.before = earlier.map { earlier in
             Before(
                 commits: commits.map { earlier.median(like: $0, withFacts: false) },
-                commitsWithFacts: (commitsWithFacts ?? []).map {
+                commitsWithFacts: commitsWithFacts.map {
                     earlier.median(like: $0, withFacts: true)
                 },
-                rounds: (rounds ?? []).map { earlier.median(like: $0) },
+                rounds: rounds.map { earlier.median(like: $0) },
                 stepsPerSecond: earlier.steps.median,
                 nanosecondsPerEntry: earlier.cost(like: catchUp),
                 nanosecondsPerStep: travel.map { earlier.cost(like: $0) })

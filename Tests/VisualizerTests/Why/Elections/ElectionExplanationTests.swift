@@ -239,7 +239,7 @@ struct ElectionExplanationTests {
             "campaign n1;hold m1;drop m2;campaign n1;drop m4;deliver m3;hold m5;release m1;run 20ms"
         let model = try calmModel("nodes=3 disk=0 rules=\(rules)", lines)
         #expect(model.world.nodes[0].peer.raft.refusals == [NodeID(2)])
-        #expect(model.world.possibleWinners == [NodeID(1)])
+        #expect(model.world.expectedWinners == [NodeID(1)])
         let headline = HeadlineFormatter(l10n).headline(
             HeadlineClaim(
                 of: model.world, try SimulatorAccess(to: model.world), model.history.events))

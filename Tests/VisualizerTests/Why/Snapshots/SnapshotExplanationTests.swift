@@ -19,8 +19,8 @@ struct SnapshotExplanationTests {
                 + "workload off\nrun 200ms",
             nodes: 3)
         let world = model.world
-        try #require(world.nodes.allSatisfy { NodeStatus($0).log.base.index > 1 })
-        #expect(world.nodes.allSatisfy { NodeStatus($0).snapshot == .zero })
+        try #require(world.nodes.allSatisfy { NodeState($0).knownLog.base.index > 1 })
+        #expect(world.nodes.allSatisfy { NodeState($0).snapshot == Position.zero })
         #expect(CommitExplainer(model.l10n).noEntry(1, in: world) == "no log has entry 1")
         let leader = try #require(world.leader)
         let other = try #require(world.nodes.first { $0.id != leader })

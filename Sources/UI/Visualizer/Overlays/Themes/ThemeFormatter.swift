@@ -1,3 +1,4 @@
+import Localization
 import Narrators
 import TerminalUI
 
@@ -18,8 +19,10 @@ package struct ThemeFormatter: Localizing {
     package func message(_ problem: ThemeProblem) -> String {
         let path = problem.path
         return switch problem.kind {
-        case .unknownKey(let nearest):
-            say("theme.unknownKey", ["path": path]) + suggestion(nearest)
+        case .unknownKey(let key, let names):
+            say("theme.unknownKey", ["path": path])
+                + suggestion(SpellingSuggester.nearest(to: key, among: names))
+        case .unknownKeys(let paths): l10n.catalog.sentence(unknownKeys: paths)
         case .unknownColor(let text, let nearest):
             say("theme.unknownColor", ["path": path, "text": text]) + suggestion(nearest)
         case .unknownModifier(let text, let nearest):
