@@ -3,7 +3,7 @@ import Testing
 
 @Suite("TOML")
 struct TOMLTests {
-    /// The parsed document with sorted keys: strings in quotes, and `?` for floats and dates.
+    /// The parsed document with sorted keys, and strings in quotes.
     static func said(_ toml: String) throws -> String {
         said(.table(try TOMLTable.read(toml)))
     }
@@ -13,7 +13,6 @@ struct TOMLTests {
         case .text(let text): "\"\(text)\""
         case .number(let number): "\(number)"
         case .truth(let truth): "\(truth)"
-        case .other: "?"
         case .list(let list): "[" + list.map { said($0.content) }.joined(separator: " ") + "]"
         case .table(let table):
             "{" + table.sorted.map { "\($0):" + said($1.content) }.joined(separator: " ") + "}"
@@ -31,9 +30,6 @@ struct TOMLTests {
             ("a = '''\n'x' \\n''''", "{a:\"'x' \\n'\"}"), ("a = \"\"\"\"\"\"", "{a:\"\"}"),
             ("a = +7\nb = -1_000\nc = 0", "{a:7 b:-1000 c:0}"),
             ("a = 0xDEAD_beef\nb = 0o755\nc = 0b1101", "{a:3735928559 b:493 c:13}"),
-            ("a = [1.5, -2e10, 6.6E-3, 0.0, inf, -nan, 3_0.1_4]", "{a:[? ? ? ? ? ? ?]}"),
-            ("a = [2024-02-29, 07:32:00, 07:32:00.25]", "{a:[? ? ?]}"),
-            ("a = 2024-02-29T07:32:00Z\nb = 2024-02-29 07:32:00.5-08:00 #", "{a:? b:?}"),
             ("a = [ [1, 2], # two\n\n 'x',\n]\nb = []", "{a:[[1 2] \"x\"] b:[]}"),
             ("a = { b = 1, c.d = [{}], c.e = { } }", "{a:{b:1 c:{d:[{}] e:{}}}}"),
             ("\u{FEFF}a = 1\r\n\r\nb = 2\r\n", "{a:1 b:2}"),
@@ -63,9 +59,8 @@ struct TOMLTests {
             ("a = mono", .word("mono"), 1, 5), ("\na = 01", .word("01"), 2, 5),
             ("a = 1__0", .word("1__0"), 1, 5), ("a = 1.", .word("1."), 1, 5),
             ("a = .5", .word(".5"), 1, 5), ("a = 0x+1", .word("0x+1"), 1, 5),
-            ("a = 2024-13-01", .word("2024-13-01"), 1, 5),
-            ("a = 24:00:00", .word("24:00:00"), 1, 5),
-            ("a = 07:32:00Z", .word("07:32:00Z"), 1, 5), ("é = 1", .noKey, 1, 1),
+            ("a = 2024-02-29", .word("2024-02-29"), 1, 5),
+            ("a = 1.5", .word("1.5"), 1, 5), ("é = 1", .noKey, 1, 1),
             ("a = # nothing", .noValue, 1, 5), ("a = [,]", .noValue, 1, 6),
             ("a", .noEquals, 1, 2), ("a b = 1", .noEquals, 1, 3), ("= 1", .noKey, 1, 1),
             ("[]", .noKey, 1, 2), ("a. = 1", .noKey, 1, 4), ("a = 1 b = 2", .restOfLine, 1, 7),

@@ -55,7 +55,7 @@ struct GoSource {
     /// around that path has what it imports.
     func fitsCheckout(at path: String) -> Bool {
         if (path.parentFolder + "/labrpc").resolvedPath != nil { return true }
-        for ancestor in sequence(first: path, next: { $0.isEmpty ? nil : $0.parentFolder }) {
+        for ancestor in sequence(first: path, next: { $0 == "/" ? nil : $0.parentFolder }) {
             guard let manifest = GoSource(folder: ancestor, names: ["go.mod"]).files["go.mod"]
             else { continue }
             let module = manifest.split(whereSeparator: \.isWhitespace).drop { $0 != "module" }
@@ -129,21 +129,19 @@ extension String {
         }
     }
 
-    /// The folder that contains the file or folder at this absolute path.
-    var parentFolder: String { String(self[..<(lastIndex(of: "/") ?? startIndex)]) }
+    /// The path without its last component. A relative path stays relative.
+    var parentFolder: String { URL(filePath: self).deletingLastPathComponent().relativePath }
 
     /// The absolute path of an existing file, in which only the last component may be a link.
     var resolvingParent: String {
-        let parts = split(separator: "/")
-        let name = parts.last ?? "."
-        let folder = (hasPrefix("/") ? "/" : "./") + parts.dropLast().joined(separator: "/")
-        guard name != ".", name != "..", let parent = folder.resolvedPath else {
-            return resolvedPath ?? self
-        }
-        return (parent == "/" ? "" : parent) + "/" + name
+        let name = URL(filePath: self).lastPathComponent
+        let isNamed = split(separator: "/").last == name[...]
+        guard isNamed, let parent = parentFolder.resolvedPath else { return resolvedPath ?? self }
+        return URL(filePath: parent).appending(path: name).path
     }
 
-    /// The absolute path without symbolic links; nil if there is no such file.
+    /// The absolute path without symbolic links; nil if there is no such file. On macOS, `URL`
+    /// would remove the `/private` that Go reports.
     var resolvedPath: String? {
         guard let path = realpath(self, nil) else { return nil }
         defer { free(path) }

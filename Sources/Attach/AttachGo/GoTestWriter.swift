@@ -85,7 +85,7 @@ package struct GoTestWriter {
 
     /// A prefix that starts no name in the package, which may have other tests like this one.
     private func unusedPrefix(near path: String) -> String {
-        let folders = [source.folder, path.contains("/") ? path.parentFolder : "."]
+        let folders = [source.folder, path.parentFolder]
         let sources = folders.map { folder in
             GoSource(
                 folder: folder, names: GoSource.names(in: folder).filter { $0.hasSuffix(".go") })

@@ -1,22 +1,14 @@
+import RaftCore
+
 /// Binary search in chronological lists: a log may hold a million events.
 extension Array {
-    /// The index of the first element for which `holds` is true, or `count` if there is none.
-    func partitionIndex(before holds: (Element) -> Bool) -> Int {
-        var (low, high) = (0, count)
-        while low < high {
-            let middle = (low + high) / 2
-            if holds(self[middle]) { high = middle } else { low = middle + 1 }
-        }
-        return low
-    }
-
     func last(upTo limit: Double, by time: (Element) -> Double) -> Element? {
-        self[..<partitionIndex(before: { time($0) > limit })].last
+        self[..<partitioningIndex { time($0) > limit }].last
     }
 
     func between(_ start: Double, _ end: Double, by time: (Element) -> Double) -> SubSequence {
-        let first = partitionIndex(before: { time($0) >= start })
-        return self[first..<Swift.max(first, partitionIndex(before: { time($0) > end }))]
+        let first = partitioningIndex { time($0) >= start }
+        return self[first..<Swift.max(first, partitioningIndex { time($0) > end })]
     }
 }
 

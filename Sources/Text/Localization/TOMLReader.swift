@@ -1,5 +1,5 @@
 extension TOMLTable {
-    /// Reads TOML 1.0, skipping each setting that has a syntax error.
+    /// Reads TOML 1.0 without floats and dates, skipping each setting that has a syntax error.
     /// - Returns: everything else, and the first twenty errors.
     package static func readSkippingErrors(
         _ text: String
@@ -371,28 +371,18 @@ private struct TOMLReader {
         }
     }
 
-    /// A value without quotes: true or false, a number, a date or a time.
+    /// A value without quotes: true, false or an integer. No setting takes a float or a date.
     private mutating func readBareValue() throws(TOMLError) -> TOMLValue.Content {
         let start = offset
         skipWord()
-        let date = String(decoding: bytes[start..<offset], as: UTF8.self)
-        // A date may be followed by a space and a time.
-        if next == " ", (48...57).contains(bytes[offset + 1]), TOMLBareValue(date).isDateOrTime {
-            offset += 1
-            skipWord()
-        }
         let word = String(decoding: bytes[start..<offset], as: UTF8.self)
         switch word {
         case "": throw error(.noValue)
         case "true": return .truth(true)
         case "false": return .truth(false)
         default:
-            let word = TOMLBareValue(word)
-            if let number = word.number { return .number(number) }
-            guard word.isFraction || word.isDateOrTime else {
-                throw error(.word(word.text), at: start)
-            }
-            return .other
+            guard let number = TOMLInteger(word).number else { throw error(.word(word), at: start) }
+            return .number(number)
         }
     }
 

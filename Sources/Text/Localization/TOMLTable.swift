@@ -4,8 +4,6 @@ package struct TOMLValue {
         case text(String)
         case number(Int)
         case truth(Bool)
-        /// A float, a date or a time: no file that the program reads uses these.
-        case other
         case list([TOMLValue])
         case table(TOMLTable)
     }
@@ -76,7 +74,7 @@ package struct TOMLError: Error, Equatable {
         case noKey
         case noEquals
         case noValue
-        /// A word that is neither true nor false, nor a number, a date or a time.
+        /// A word that is neither true nor false, nor an integer.
         case word(String)
         /// The character after a backslash that is not a valid escape.
         case escape(String)

@@ -75,7 +75,7 @@ enum DiskReport {
         json.objects("records", of: records) { json, record in
             json.field("key", record.key.bytes.hexadecimal)
             json.field("value", record.value.hexadecimal)
-            json.field("crc", record.checksum.zeroPadded(to: 8, radix: 16))
+            json.field("crc", record.checksum.hexadecimal)
         }
     }
 
@@ -83,7 +83,7 @@ enum DiskReport {
         json.field("name", file.name)
         json.field("position", file.position)
         json.field("bytes", file.bytes.count)
-        json.field("crc", file.checksum.zeroPadded(to: 8, radix: 16))
+        json.field("crc", file.checksum.hexadecimal)
         json.field("applied", file.isApplied)
     }
 }
@@ -101,6 +101,11 @@ extension StoreOnDisk {
     }
 }
 
+extension FixedWidthInteger where Self: UnsignedInteger {
+    /// Two digits for each byte.
+    package var hexadecimal: String { zeroPadded(to: bitWidth / 4, radix: 16) }
+}
+
 extension Sequence<UInt8> {
-    package var hexadecimal: String { map { $0.zeroPadded(to: 2, radix: 16) }.joined() }
+    package var hexadecimal: String { map { $0.hexadecimal }.joined() }
 }

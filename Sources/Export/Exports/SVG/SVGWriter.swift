@@ -85,30 +85,6 @@ struct SVGWriter {
     }
 }
 
-extension String {
-    /// Replaces `&`, `<`, `>` and, if asked, double quotes with their entities.
-    func escapingMarkup(quotes: Bool) -> String {
-        let hasMarkup = utf8.contains { byte in
-            switch Unicode.Scalar(byte) {
-            case "&", "<", ">", "\"": true
-            default: false
-            }
-        }
-        guard hasMarkup else { return self }
-        var result = ""
-        for scalar in unicodeScalars {
-            switch scalar {
-            case "&": result += "&amp;"
-            case "<": result += "&lt;"
-            case ">": result += "&gt;"
-            case "\"" where quotes: result += "&quot;"
-            default: result.unicodeScalars.append(scalar)
-            }
-        }
-        return result
-    }
-}
-
 extension Color {
     private static let hexDigits = Array("0123456789abcdef".utf8)
 

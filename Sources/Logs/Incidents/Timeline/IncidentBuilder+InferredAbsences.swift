@@ -1,3 +1,5 @@
+import RaftCore
+
 /// Infers which members were frozen or isolated. Both look the same to the others, but an isolated
 /// member keeps logging: it steps down, or starts elections.
 extension IncidentBuilder {
@@ -221,7 +223,7 @@ extension IncidentBuilder {
         -> TimedLogRecord?
     {
         let until = min(back?.time ?? end, end)
-        let index = max(0, tenures.partitionIndex(before: { $0.start > first.time }) - 1)
+        let index = max(0, tenures.partitioningIndex { $0.start > first.time } - 1)
         for tenure in tenures[index...].prefix(while: { $0.start <= until + election / 2 }) {
             guard let leader = tenure.leader, leader != id else { continue }
             // Skip this tenure if no other log covers that time.
@@ -309,7 +311,7 @@ extension IncidentBuilder {
 
     /// Whether `id` just transferred leadership, as etcd does on shutdown before disconnecting.
     private func hasJustLed(_ id: String, before closing: TimedLogRecord) -> Bool {
-        let count = tenures.partitionIndex(before: { $0.start + $0.record.slack >= closing.time })
+        let count = tenures.partitioningIndex { $0.start + $0.record.slack >= closing.time }
         guard settings.system == .etcd, count > 1, !closing.content.mayBeStale else { return false }
         let (old, new) = (tenures[count - 2], tenures[count - 1])
         return old.leader == id && new.leader != id && timeout(ending: old) == nil

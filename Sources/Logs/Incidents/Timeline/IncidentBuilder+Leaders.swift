@@ -1,3 +1,5 @@
+import RaftCore
+
 /// A period in which one member was the leader.
 struct LeaderTenure {
     /// Nil if a follower evidently had a leader, but its log does not say which.
@@ -166,7 +168,7 @@ extension IncidentBuilder {
             }
             for (index, record) in roles.enumerated() where record.kind == .follower {
                 let next = index + 1 < roles.count ? roles[index + 1] : nil
-                let number = tenures.partitionIndex(before: { $0.start > record.time })
+                let number = tenures.partitioningIndex { $0.start > record.time }
                 let until = min(
                     next?.time ?? .infinity,
                     number < tenures.count ? tenures[number].start : .infinity,

@@ -1,3 +1,5 @@
+import RaftCore
+
 /// A period in which one member could not reach another.
 struct LinkOutage {
     var start: Double
@@ -43,8 +45,8 @@ extension IncidentBuilder {
     /// A member's absences that overlap a time range.
     func absences(of id: String, _ start: Double, _ end: Double) -> ArraySlice<MemberAbsence> {
         let all = absences[id] ?? []
-        let first = all.partitionIndex(before: { $0.end >= start })
-        return all[first..<max(first, all.partitionIndex(before: { $0.start > end }))]
+        let first = all.partitioningIndex { $0.end >= start }
+        return all[first..<max(first, all.partitioningIndex { $0.start > end })]
     }
 
     /// Adds an absence, trimmed so that it overlaps no known one.
@@ -61,7 +63,7 @@ extension IncidentBuilder {
             }
         }
         guard absence.start <= absence.end, absence.start.isFinite else { return }
-        let index = absences[absence.id]?.partitionIndex(before: { $0.start > absence.start }) ?? 0
+        let index = absences[absence.id]?.partitioningIndex { $0.start > absence.start } ?? 0
         absences[absence.id, default: []].insert(absence, at: index)
     }
 

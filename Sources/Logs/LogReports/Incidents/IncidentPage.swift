@@ -9,7 +9,7 @@ package enum IncidentPage {
     package static func html(of report: IncidentReport, tableWidth: Int) -> String {
         let head = [
             "<!DOCTYPE html>",
-            "<html lang=\"\(escaped(report.l10n.catalog.code))\">",
+            "<html lang=\"\(report.l10n.catalog.code.escapingMarkup(quotes: true))\">",
             "<meta charset=\"utf-8\">",
             "<meta name=\"viewport\" content=\"width=device-width\">",
             tag("title", report.say("incident.title")),
@@ -36,7 +36,8 @@ package enum IncidentPage {
         let unit = 100 / (incident.end - incident.start)
         func bar(_ style: String, _ start: Double, _ end: Double, _ title: String) -> String {
             let (left, width) = ((start - incident.start) * unit, (end - start) * unit)
-            let title = escaped("\(narrator.timeOfDay(start)) \(title)")
+            let title = PlainText.lines("\(narrator.timeOfDay(start)) \(title)")
+                .escapingMarkup(quotes: true)
             return "<i class=\"\(style)\" title=\"\(title)\" "
                 + "style=\"left:\(left.fixed(2))%;width:\(width.fixed(2))%\"></i>"
         }
@@ -58,7 +59,7 @@ package enum IncidentPage {
         }
         rows.append(row(narrator.say("incident.nobody"), gaps))
         let legend = incident.shownStates.map {
-            "<b class=\"\($0)\"></b>" + escaped(narrator.label(of: $0).lowercased())
+            "<b class=\"\($0)\"></b>" + tag("span", narrator.label(of: $0).lowercased())
         }
         return table(rows) + "<p>\(legend.joined(separator: " "))</p>"
     }
@@ -68,13 +69,7 @@ package enum IncidentPage {
     }
 
     private static func tag(_ name: String, _ text: String) -> String {
-        "<\(name)>\(escaped(text))</\(name)>"
-    }
-
-    private static func escaped(_ text: String) -> String {
-        PlainText.lines(text).unicodeScalars.map {
-            "<>&\"".unicodeScalars.contains($0) ? "&#\($0.value);" : String($0)
-        }.joined()
+        "<\(name)>\(PlainText.lines(text).escapingMarkup(quotes: true))</\(name)>"
     }
 
     private static let style = """

@@ -72,10 +72,12 @@ package struct ParseErrorFormatter: Localizing {
     private func problem(_ problem: ParseError.Problem) -> String {
         switch problem {
         case .lineTooLong(let bytes): say("parse.lineTooLong", ["bytes": bytes])
-        case .notUTF8(let byte): say("parse.notUTF8", ["byte": hexadecimal(byte, digits: 2)])
+        case .notUTF8(let byte): say("parse.notUTF8", ["byte": byte.hexadecimal.uppercased()])
         case .textNotUTF8: say("parse.textNotUTF8")
         case .hidden(let scalar):
-            say("parse.hidden", ["character": "U+" + hexadecimal(scalar.value, digits: 4)])
+            say(
+                "parse.hidden",
+                ["character": "U+" + scalar.value.zeroPadded(to: 4, radix: 16, uppercase: true)])
         case .control: say("parse.control")
         case .lookalike(let plain): say("parse.lookalike", ["plain": plain])
         case .quoteInWord: say("parse.quoteInWord")
@@ -137,9 +139,11 @@ package struct ParseErrorFormatter: Localizing {
         case .size(let range):
             say("parse.size", ["from": bytes(range.lowerBound), "to": bytes(range.upperBound)])
         case .escape(let scalar):
-            say("parse.escape", ["escape": "\\u{" + hexadecimal(scalar.value, digits: 1) + "}"])
+            say(
+                "parse.escape",
+                ["escape": "\\u{" + String(scalar.value, radix: 16, uppercase: true) + "}"])
         case .escapedByte(let byte):
-            say("parse.escapedByte", ["escape": "\\x" + hexadecimal(byte, digits: 2)])
+            say("parse.escapedByte", ["escape": "\\x" + byte.hexadecimal.uppercased()])
         case .levels(let count): say("parse.levels", ["count": count])
         case .commands(let count): say("parse.commands", ["count": count])
         case .filler(let limit, let nodes):
@@ -159,8 +163,4 @@ package struct ParseErrorFormatter: Localizing {
 
     /// A size as a script spells it.
     private func bytes(_ count: Int) -> String { OptionValue.size(count).description }
-
-    private func hexadecimal(_ number: some BinaryInteger, digits: Int) -> String {
-        number.zeroPadded(to: digits, radix: 16, uppercase: true)
-    }
 }

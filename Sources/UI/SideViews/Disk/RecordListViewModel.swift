@@ -48,7 +48,7 @@ struct RecordListViewModel: Localizing {
         rows += files.map { file in
             Record(
                 name: say("disk.file"), key: file.name, size: String(file.bytes.count),
-                checksum: Self.hexadecimal(file.checksum),
+                checksum: file.checksum.hexadecimal,
                 contents: format.contents(file), style: .logSnapshot)
         }
         return rows
@@ -72,7 +72,7 @@ struct RecordListViewModel: Localizing {
         Record(
             name: format.name(record.key),
             key: Self.grouped(record.key),
-            size: String(record.size), checksum: Self.hexadecimal(record.checksum),
+            size: String(record.size), checksum: record.checksum.hexadecimal,
             contents: format.contents(record))
     }
 
@@ -82,9 +82,5 @@ struct RecordListViewModel: Localizing {
         if case .data = key { return bytes.hexadecimal }
         return [0..<2, 2..<10, 10..<11, 11..<19].filter { $0.lowerBound < bytes.count }
             .map { bytes[$0.clamped(to: bytes.indices)].hexadecimal }.joined(separator: " ")
-    }
-
-    private static func hexadecimal(_ number: UInt32) -> String {
-        number.zeroPadded(to: 8, radix: 16)
     }
 }

@@ -148,10 +148,10 @@ private struct InspectionBuilder: Localizing {
                 say("inspect.done"), "\(chunk.number + 1 == chunk.count)",
                 say("inspect.isLastChunk")),
             .field(
-                say("inspect.checksum"), hexadecimal(chunk.checksum),
+                say("inspect.checksum"), chunk.checksum.hexadecimal,
                 say("inspect.crcOfTheseBytes")),
             .field(
-                say("inspect.file"), hexadecimal(chunk.fileChecksum), say("inspect.crcOfTheWhole")),
+                say("inspect.file"), chunk.fileChecksum.hexadecimal, say("inspect.crcOfTheWhole")),
             .note(
                 say(
                     history.world.follows(.chunksResetTimer)
@@ -243,10 +243,6 @@ private struct InspectionBuilder: Localizing {
                     style: event.kind.isFact ? .menu : .textDim))
         }
         return rows
-    }
-
-    private func hexadecimal(_ number: UInt32) -> String {
-        number.zeroPadded(to: 8, radix: 16)
     }
 
     /// A sentence followed by the source of its rule, in parentheses.

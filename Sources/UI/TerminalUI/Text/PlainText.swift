@@ -64,3 +64,27 @@ extension String.UnicodeScalarView {
         return ScalarRendering.shapes(self[position], after: last, before: next)
     }
 }
+
+extension String {
+    /// Replaces `&`, `<`, `>` and, if asked, double quotes with their entities.
+    package func escapingMarkup(quotes: Bool) -> String {
+        let hasMarkup = utf8.contains { byte in
+            switch Unicode.Scalar(byte) {
+            case "&", "<", ">", "\"": true
+            default: false
+            }
+        }
+        guard hasMarkup else { return self }
+        var result = ""
+        for scalar in unicodeScalars {
+            switch scalar {
+            case "&": result += "&amp;"
+            case "<": result += "&lt;"
+            case ">": result += "&gt;"
+            case "\"" where quotes: result += "&quot;"
+            default: result.unicodeScalars.append(scalar)
+            }
+        }
+        return result
+    }
+}

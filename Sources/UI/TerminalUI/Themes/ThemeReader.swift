@@ -186,7 +186,7 @@ extension ThemeReader {
                 }
             }
             return spec
-        case .list, .number, .truth, .other:
+        case .list, .number, .truth:
             problems.report(.wrongKind(expected: .colorOrTable), at: path)
             return nil
         }

@@ -1,6 +1,6 @@
-/// An unquoted TOML value other than `true` and `false`: a number, a date or a time.
-struct TOMLBareValue {
-    let text: String
+/// An unquoted word that may be a TOML integer.
+struct TOMLInteger {
+    private let text: String
     /// The text without its sign, and without underscores between digits.
     private let digits: String
     private let isNegative: Bool
@@ -34,35 +34,5 @@ struct TOMLBareValue {
             digits.dropFirst(2).allSatisfy(\.isHexDigit)
         else { return nil }
         return Int(digits.dropFirst(2), radix: base)
-    }
-
-    var isFraction: Bool {
-        if digits == "inf" || digits == "nan" { return true }
-        return isDecimal && digits.allSatisfy { Self.isDigit($0) || ".eE+-".contains($0) }
-            && Self.isBetweenDigits(".", in: digits[...]) && Double(digits) != nil
-    }
-
-    var isDateOrTime: Bool {
-        let shape = String(text.map { Self.isDigit($0) ? "0" : $0 })
-        var numbers = text.split { !Self.isDigit($0) }.map { Int($0) ?? 0 }[...]
-        var rest = shape[...]
-        let hasDate = shape.hasPrefix("0000-00-00")
-        if hasDate {
-            guard (1...12).contains(numbers[1]), (1...31).contains(numbers[2]) else { return false }
-            rest = rest.dropFirst(10)
-            guard let separator = rest.popFirst() else { return true }
-            guard "Tt ".contains(separator) else { return false }
-            numbers = numbers.dropFirst(3)
-        }
-        guard rest.hasPrefix("00:00:00"), zip(numbers, [23, 59, 60]).allSatisfy(<=) else {
-            return false
-        }
-        rest = rest.dropFirst(8)
-        if rest.first == "." {
-            rest = rest.dropFirst()
-            guard rest.first == "0" else { return false }
-            rest = rest.drop { $0 == "0" }
-        }
-        return rest.isEmpty || hasDate && ["Z", "z", "+00:00", "-00:00"].contains(rest)
     }
 }
