@@ -97,7 +97,7 @@ install_tools() {
         python3-venv shellcheck golang-go golang-etcd-server-dev \
         asciinema binutils bzip2 chromium fish fonts-dejavu-core git man-db mandoc ncurses-term nodejs \
         ffmpeg fonts-wqy-microhei librsvg2-bin \
-        cmark-gfm procps tmux valgrind xz-utils zip zsh zstd
+        cmark-gfm procps tmux unzip valgrind xz-utils zip zsh zstd
     # etcd is only unpacked, because installing its package would start a service.
     (cd "$work" && apt-get download -q etcd-server > /dev/null && dpkg-deb -x etcd-server_*.deb etcd)
     # Attaching MIT's lab needs a newer Go than Debian's.

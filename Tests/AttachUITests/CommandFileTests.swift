@@ -32,6 +32,42 @@ struct CommandFileTests {
         #expect(recording.schedule.commands.map(\.description) == file.commands)
     }
 
+    /// What `attach --save` writes for a file, opened again.
+    private func saved(_ file: CommandFile, on code: ToyRaft) throws -> SessionRunner {
+        let result = file.resolve(on: code, ignoring: ["progress"], Localizer())
+        let text = AttachRecording.text(
+            of: result.schedule, on: code, ignoring: ["progress"], narration: result.narration,
+            Localizer())
+        return try open(try #require(text)).runner
+    }
+
+    private func savedAgain(_ runner: SessionRunner, on code: ToyRaft) throws -> SessionRunner {
+        let recording = try AttachRecording(runner.history, narration: runner.narration)
+        return try saved(CommandFile(recording), on: code)
+    }
+
+    private func story(of runner: SessionRunner) -> [String] {
+        runner.narration.filter { !["check", "expect"].contains($0.narration.name) }
+            .map { "@\($0.step) \($0.narration)" }
+    }
+
+    @Test("saving keeps the narration of a list of commands, and of a recording, at its steps")
+    func narration() throws {
+        let text = "title \"Lab\"\ntimeout n1\nmark \"asked\"\ndeliver n1 -> n2\nsay \"Yes.\""
+        let first = try saved(CommandFile(text, defaultSetup: AttachSetup()), on: ToyRaft())
+        #expect(story(of: first) == ["@1 title \"Lab\"", "@2 mark \"asked\"", "@3 say \"Yes.\""])
+        #expect(story(of: try savedAgain(first, on: ToyRaft())) == story(of: first))
+    }
+
+    @Test("the caption of a saved failure is not repeated, and goes when the code is fixed")
+    func captionOfFailure() throws {
+        let file = try CommandFile(AttachedScreen.doubleVote, defaultSetup: AttachSetup())
+        let first = try saved(file, on: ToyRaft([.forgetsVote]))
+        #expect(story(of: first).count == 2)
+        #expect(story(of: try savedAgain(first, on: ToyRaft([.forgetsVote]))) == story(of: first))
+        #expect(story(of: try savedAgain(first, on: ToyRaft())) == [])
+    }
+
     @Test(
         "run until ends where it does at the prompt",
         arguments: ["leader", "n1.role == candidate", "n3.term == 1"])

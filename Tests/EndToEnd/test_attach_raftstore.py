@@ -173,11 +173,11 @@ def test_an_apply_worker_is_not_accused(program, variants, design):
 
 
 @pytest.mark.long
-def test_the_raft_packages_result_stands_if_the_store_does_not_build(program, folder):
+def test_a_store_that_does_not_build_leaves_the_search_unfinished(program, folder):
     package = copy_store(folder / "store")
     edit(package / "peer_storage.go", "last := entries[len(entries)-1]", "last := unknown")
-    result = report(program, package.parents[1], "--fuzz", "--runs", 2)
-    assert (result["verdict"], result["runs"]) == ("none", 2)
+    result = report(program, package.parents[1], "--fuzz", "--runs", 2, code=2)
+    assert (result["verdict"], result["runs"]) == ("unfinished", 2)
     assert "peer_storage.go" in result["raftstore"]["problem"]
 
 

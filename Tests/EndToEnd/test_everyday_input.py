@@ -227,3 +227,29 @@ def test_the_grading_table_aligns_file_names_with_wide_characters(program, folde
         file.write_text("raftarium 1\ncluster nodes=3\n")
     _, wide, narrow = program.run("verify", "--grade", *files).stdout.splitlines()
     assert wide.replace("王伟", "anna") == narrow
+
+
+@pytest.mark.parametrize("encoding", ["utf-16-le", "utf-16-be"])
+def test_utf16_log_has_the_same_line_numbers(program, folder, encoding):
+    # One of the two bytes of this character is a line feed.
+    text = "\ufeff# 上 上\n" + "".join(LOG_LINES)
+    assert "on line 5:" in program.output("explain", write(folder / "a.log", text.encode(encoding)))
+
+
+@pytest.mark.parametrize("subcommand", ["run", "explain"])
+@pytest.mark.parametrize(
+    ("content", "cause"),
+    [
+        (HEADER.encode("utf-16-le"), "no UTF-16 byte order mark"),
+        (HEADER.encode("utf-32"), "not UTF-8 text"),
+        (HEADER.encode("utf-16") + b"\x00\xdc\n\x00", "UTF-16 does not allow"),
+    ],
+)
+def test_an_unreadable_encoding_is_named(program, folder, subcommand, content, cause):
+    result = program.run(subcommand, write(folder / "file", content))
+    assert result.code == 2 and cause in result.stderr
+
+
+def test_an_unreadable_configuration_is_reported_with_its_cause(program, folder):
+    result = program.run("--linear", "--config", folder)
+    assert result.code == 2 and "cannot be read: Is a directory" in result.stderr

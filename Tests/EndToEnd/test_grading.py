@@ -92,3 +92,33 @@ def test_an_injected_bug_is_mentioned(grade):
 def test_a_late_solution_is_told_so(grade):
     result = grade(LEADER, f"run 11s; {HONEST}")
     assert result.code == 1 and "too late, after 11." in result.stdout
+
+
+SETUP = "campaign n1; run until applied 1 on all; isolate n3; propose n1 put x 1; run 50ms"
+TASK = "goal leader == n3 within 5s"
+STALE_WIN = "heal; campaign n3; run until violation; expect violation"
+BUG = "break any-log-wins"
+
+
+@pytest.mark.parametrize(
+    ("exercise", "solution", "reason"),
+    [
+        (TASK, "heal; run 200ms; campaign n3; run 100ms", None),
+        (TASK, f"heal; run 200ms; campaign n3; run 100ms; {BUG}", None),
+        (TASK, f"{BUG}; {STALE_WIN}", "a bug was injected"),
+        (TASK, f"{BUG}; mend any-log-wins; heal; run 200ms; campaign n3; run 100ms", "a bug"),
+        ("goal n2.commit == 0", "crash n2; wipe n2; restart n2", "a disk was wiped"),
+        (f"{BUG}; {TASK}", STALE_WIN, None),
+        ("goal violation", f"{BUG}; {STALE_WIN}", None),
+    ],
+)
+def test_breaking_raft_solves_only_an_exercise_that_calls_for_it(
+    program, tmp_path, exercise, solution, reason
+):
+    start = f"raftarium 1; cluster nodes=3 seed=3; {SETUP}; {exercise}; "
+    task = write(tmp_path / "task.raft", start.replace("; ", "\n"))
+    file = write(tmp_path / "a.raft", f"{start}{solution}; ".replace("; ", "\n"))
+    for options in (["--exercise", task], ["--grade"]):
+        result = program.run("verify", *options, file)
+        assert result.code == (1 if reason else 0), result
+        assert reason is None or f"does not count, because {reason}" in result.stdout

@@ -301,6 +301,14 @@ def test_exercise_enforces_its_rules_and_can_be_solved(page):
     page.until_text("#sessions", GOAL_REACHED)
 
 
+def test_an_injected_bug_does_not_solve_an_exercise(page: LivePage) -> None:
+    page.export("-", script=EXERCISE.replace("leaders == 2 within 2s", "n1.alive == no"))
+    page.visit("#embed")
+    for command in ("break double-vote", "crash n1"):
+        page.enter(command)
+    page.until_text("#goal", "a bug was injected")
+
+
 def test_playground_has_a_tour_that_goes_on_to_a_snapshot(page):
     page.export()
     page.visit()

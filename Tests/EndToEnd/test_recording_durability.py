@@ -55,18 +55,12 @@ def test_truncated_recording_loads_and_warns_about_a_partial_line(program, folde
         assert (INCOMPLETE_LINE in result.stderr) != content[:size].endswith(b"\n"), content[:size]
 
 
-def test_linear_mode_advises_the_shell_for_an_export(program):
-    said = [program.output("--linear", input=f"{line}\n") for line in ("export a.md", ":export a.md")]
-    assert all("raftarium export" in text and "no effect" not in text for text in said)
-
-
 def test_linear_mode_says_that_it_has_no_picture(program):
     assert "linear mode has no picture" in program.run("--linear", input="Z\n").stdout
 
 
 def test_no_record_writes_nothing_and_reports_no_error(program, folder):
-    state, keys = folder / "state", "run until leader\nexport notes.md\n"
+    state, keys = folder / "state", "run until leader\n"
     result = program.run("--linear", "--no-record", input=keys, RAFTARIUM_STATE_HOME=state)
     assert (result.code, result.stderr) == (0, "") and not state.exists()
-    assert "not being recorded" in result.stdout
     assert program.run("--no-record", "--record", folder / "a.raft").code == 2

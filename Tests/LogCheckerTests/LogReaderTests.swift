@@ -53,13 +53,11 @@ struct LogReaderTests {
         #expect(report.cause?.line == 3)
     }
 
-    @Test("ANSI colors, CRLF, UTF-16 and the read size do not affect the result")
+    @Test("ANSI colors, CRLF and the read size do not affect the result")
     func encodings() {
         let text = LogReaderTests.twoLeaders[0] + "\n"
         let coloured = text.replacing("VOTE", with: "\u{1B}[31mVOTE\u{1B}[0m")
-        let wide: [UInt8] =
-            [0xFF, 0xFE] + text.utf8.flatMap { (byte: UInt8) -> [UInt8] in [byte, 0] }
-        for bytes in [Array(text.replacing("\n", with: "\r\n").utf8), Array(coloured.utf8), wide] {
+        for bytes in [Array(text.replacing("\n", with: "\r\n").utf8), Array(coloured.utf8)] {
             for size in [1, 7, 4096] {
                 let report = SmallRun.reports(of: bytes, size: size)[0]
                 #expect(report.cause?.line == 3)

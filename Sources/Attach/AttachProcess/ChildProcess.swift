@@ -62,8 +62,9 @@ package final class ChildProcess {
     }
 
     /// Runs a program on our terminal to its end. Meanwhile, ctrl-c is meant for that program.
+    /// - Parameter input: what it reads in place of the keyboard.
     /// - Returns: its exit code.
-    package static func runInForeground(_ command: [String]) -> Int32 {
+    package static func runInForeground(_ command: [String], input: [UInt8]? = nil) -> Int32 {
         var (interrupt, quit) = (sigaction(), sigaction())
         sigaction(SIGINT, nil, &interrupt)
         sigaction(SIGQUIT, nil, &quit)
@@ -73,8 +74,55 @@ package final class ChildProcess {
             sigaction(SIGINT, &interrupt, nil)
             sigaction(SIGQUIT, &quit, nil)
         }
-        return (try? spawn(command, streams: [], group: getpgrp())).map(waitForExit).map(exitCode)
-            ?? 127
+        do {
+            let id =
+                if let input { try start(command, feeding: input) } else {
+                    try spawn(command, streams: [], group: getpgrp())
+                }
+            return exitCode(waitForExit(of: id))
+        } catch {
+            return 127
+        }
+    }
+
+    /// Returns once the program has been given all of its input, or has ended.
+    private static func start(_ command: [String], feeding input: [UInt8]) throws(LaunchError)
+        -> pid_t
+    {
+        let ends = try openPipe()
+        defer { close(ends.write) }
+        let id: pid_t
+        do {
+            defer { close(ends.read) }
+            id = try spawn(command, streams: [ends.read], group: getpgrp())
+        }
+        let former = signal(SIGPIPE, SIG_IGN)
+        defer { signal(SIGPIPE, former) }
+        var rest = input[...]
+        while !rest.isEmpty {
+            let count = rest.withUnsafeBytes { write(ends.write, $0.baseAddress, $0.count) }
+            if count < 0, errno == EINTR { continue }
+            guard count > 0 else { break }
+            rest.removeFirst(count)
+        }
+        return id
+    }
+
+    /// Starts a program that reads an open file. Its error messages are dropped.
+    /// - Returns: the process to wait for, and the descriptor of its output.
+    package static func startFilter(_ command: [String], reading file: Int32) throws(LaunchError)
+        -> (id: pid_t, output: Int32)
+    {
+        let ends = try openPipe()
+        let null = open("/dev/null", O_WRONLY | O_CLOEXEC)
+        defer { for end in [ends.write, null] { close(end) } }
+        do {
+            let id = try spawn(command, streams: [file, ends.write, null], group: getpgrp())
+            return (id, ends.read)
+        } catch {
+            close(ends.read)
+            throw error
+        }
     }
 
     /// Runs a program to its end, or kills it if the current task is canceled.

@@ -56,7 +56,7 @@ package struct AttachReport {
 
     package enum Verdict: String {
         case none, broken
-        /// Nothing was found, but too few runs came to their end for that to mean anything.
+        /// Nothing was found, but a layer was not built, or too few runs came to their end.
         case unfinished
     }
 
@@ -115,7 +115,9 @@ package struct AttachReport {
 
     /// The verdict on all layers together.
     package var overallVerdict: Verdict {
-        [.broken, .unfinished].first(where: layers.map(\.verdict).contains) ?? .none
+        var verdicts: [Verdict] = layers.map(\.verdict)
+        if case .notBuilt = store { verdicts.append(.unfinished) }
+        return [.broken, .unfinished].first(where: verdicts.contains) ?? .none
     }
 
     /// This report, and then the raftstore's if there is one.

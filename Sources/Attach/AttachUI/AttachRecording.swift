@@ -14,16 +14,45 @@ package struct AttachRecording {
     package let schedule: Schedule
     /// The rules that were not checked from the start.
     package let ignoredRules: Set<String>
+    /// What its author has written on this branch.
+    let narration: [ScheduledNarration]
+    /// How many captions are only on other branches.
+    package let otherCaptionCount: Int
     private let branch: RecordedBranch
 
-    package init(_ history: History?) throws(Failure) {
+    package init(_ history: History?, narration items: [Narrated] = []) throws(Failure) {
         guard let history, history.world.source.isAttached else { throw .notAttached }
-        branch = RecordedBranch(history.branch, in: history)
+        let branch = RecordedBranch(history.branch, in: history)
+        self.branch = branch
         guard branch.invalidStep == nil,
             case .start(let setup, let rules) = branch.entries.first?.command
         else { throw .invalidCommand(step: branch.invalidStep ?? 1) }
         schedule = Schedule(setup, commands: branch.entries.compactMap(\.command.clusterCommand))
         ignoredRules = rules
+        let onPath = history.itemsOnPath(items, on: history.branch)
+        narration = Self.withoutFindings(onPath, of: branch)
+            .filter(\.narration.survivesReplay).map { ScheduledNarration($0, in: branch) }
+        otherCaptionCount =
+            items.count(where: \.narration.isCaption) - onPath.count(where: \.narration.isCaption)
+    }
+
+    /// Leaves out the caption that `text` gives a finding, and the mark before it. They would be
+    /// repeated, or be false once the code is fixed.
+    private static func withoutFindings(_ items: [Narrated], of branch: RecordedBranch)
+        -> [Narrated]
+    {
+        var kept: [Narrated] = []
+        for item in items {
+            guard case .say(let text) = item.narration,
+                branch.findings.contains(where: { text.hasPrefix($0.says) }),
+                case .mark? = kept.last?.narration, kept.last?.step == item.step
+            else {
+                kept.append(item)
+                continue
+            }
+            kept.removeLast()
+        }
+        return kept
     }
 
     /// Whether it shows a failure, apart from those of some rules.
@@ -48,11 +77,19 @@ package struct AttachRecording {
     /// Runs a schedule, and returns its recording. The last finding gets a mark and a caption.
     package static func text(
         of schedule: Schedule, on adapter: any Adapter, ignoring rules: Set<String>,
-        source: SourceRecorder? = nil, _ l10n: Localizer
+        narration: [ScheduledNarration] = [], source: SourceRecorder? = nil, _ l10n: Localizer
     ) -> String? {
         let driver = ClusterDriver(AttachedCode(adapter), schedule.setup, ignoring: rules, l10n)
         driver.sourceRecorder = source
         guard var runner = try? driver.newSession(after: schedule.commands) else { return nil }
+        if let history = runner.history, !narration.isEmpty {
+            let run = RecordedBranch(history.branch, in: history)
+            for item in narration {
+                var line = item.line
+                line.moment = .step(item.step(in: run))
+                _ = runner.run(line)
+            }
+        }
         if let history = runner.history, let finding = history.world.missteps.last,
             let move = history.moment(where: { $0.missteps.last == finding })
         {

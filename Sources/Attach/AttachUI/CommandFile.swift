@@ -12,6 +12,7 @@ package struct CommandFile {
         package var schedule: Schedule
         /// A sentence for each command that did nothing, or not what it says.
         package var notes: [String] = []
+        package var narration: [ScheduledNarration] = []
     }
 
     private typealias Line = (
@@ -20,6 +21,8 @@ package struct CommandFile {
 
     package private(set) var setup: AttachSetup
     private var lines: [Line] = []
+    /// Until the lines are resolved, it counts lines as commands.
+    private var narration: [ScheduledNarration] = []
     private var isRecorded = false
 
     /// The script commands that attached nodes can take, besides those that are also our own.
@@ -41,7 +44,9 @@ package struct CommandFile {
     }
 
     /// The commands of a recording, numbered from 1.
-    package init(_ schedule: Schedule) {
+    package init(_ recording: AttachRecording) {
+        let schedule = recording.schedule
+        narration = recording.narration
         (setup, isRecorded) = (schedule.setup, true)
         lines = schedule.commands.enumerated().map {
             ($0 + 1, "\($1)"[...], .own("\($1)"[...]), false)
@@ -66,7 +71,10 @@ package struct CommandFile {
                 if script.moment != nil || !names.contains(command.name) {
                     _ = try parser.command()
                 }
-                if script.command.isNarration { continue }
+                if script.command.isNarration {
+                    narration.append(ScheduledNarration(line: script, commandCount: lines.count))
+                    continue
+                }
                 try parser.checkNodes()
             }
             lines.append((number, part, command, parsed.namesTimeLimit))
@@ -84,7 +92,10 @@ package struct CommandFile {
         var session =
             (try? runner.driver.newSession())?.history.map(SessionRunner.init) ?? SessionRunner()
         session.history?.remainingMoves = nil
+        // For each number of lines, the number of commands that they have become.
+        var commandCounts = [0]
         for line in lines {
+            defer { commandCounts.append(result.schedule.commands.count) }
             guard session.history != nil, !session.hasStoppingFinding else {
                 // Keep the commands that need no cluster, for a build that gets further.
                 guard case .own(let text) = line.command else { continue }
@@ -102,6 +113,10 @@ package struct CommandFile {
                 l10n.say(
                     isRecorded ? "live.idleCommand" : "live.idleLine",
                     ["line": line.number, "command": text, "reason": reason]))
+        }
+        for var item in narration {
+            item.commandCount = commandCounts[item.commandCount]
+            result.narration.append(item)
         }
         return result
     }

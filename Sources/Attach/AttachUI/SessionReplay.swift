@@ -25,12 +25,7 @@ struct SessionReplay {
         current = branches.firstIndex { $0.id == judged ?? history.current } ?? 0
         cursorStep = branches[current].failingStep ?? history.stepCount
         hasSwitched = branches[current].id != history.current
-        narration = runner.narration.filter { item in
-            switch item.narration {
-            case .title, .say, .mark, .wait, .ask, .look: true
-            default: false
-            }
-        }
+        narration = runner.narration.filter(\.narration.survivesReplay)
     }
 
     /// Runs every branch, and moves the cursor to the failure, or else to where it was.

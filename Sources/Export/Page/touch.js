@@ -118,6 +118,7 @@ function goalOf({ goals, time }) {
   const task = data.live.tasks[goal.text] ?? goal.text;
   const values = { goal: task, left: ((goal.deadline - time) / 1000).toFixed(1) };
   if (goal.isReached) return say('goalReached', values);
+  if (goal.rejection) return goal.rejection;
   if (goal.deadline === undefined) return say('goal', values);
   return time > goal.deadline ? say('goalMissed', values) : say('goalWithin', values);
 }

@@ -4,9 +4,13 @@ struct LiveCluster {
     struct Goal {
         let condition: Condition
         let deadline: VirtualTime?
+        /// The move at which it was set.
+        let start: Int
         /// The first move that has not been checked yet.
         var nextMove: Int
         var isReached = false
+        /// Why it doesn't count although it has held.
+        var foul: Foul?
     }
 
     /// The most steps that one typed command may take, because the page is unresponsive meanwhile.
@@ -51,7 +55,9 @@ struct LiveCluster {
             let history = runner.history
         {
             let deadline = span.map { history.world.now + $0 }
-            goals.append(Goal(condition: condition, deadline: deadline, nextMove: history.moves))
+            let start = history.moves
+            goals.append(
+                Goal(condition: condition, deadline: deadline, start: start, nextMove: start))
         }
         checkGoals()
         return outcome.refusal.map(ErrorFormatter(l10n).message)
@@ -119,7 +125,7 @@ struct LiveCluster {
     private mutating func checkGoals() {
         guard let history = runner.history else { return }
         for (index, goal) in goals.enumerated()
-        where !goal.isReached && goal.nextMove <= history.moves {
+        where !goal.isReached && goal.foul == nil && goal.nextMove <= history.moves {
             // What a move has done shows only against the cluster before it.
             goals[index].nextMove = history.moves + (goal.condition.asksAboutMove ? 0 : 1)
             let branch = history.current
@@ -128,7 +134,11 @@ struct LiveCluster {
                     of: branch, from: goal.nextMove, where: goal.condition),
                 let world = history.world(at: Place(branch: branch, moves: move))
             else { continue }
-            goals[index].isReached = world.now <= goal.deadline ?? .end
+            let foul = history.foul(
+                since: goal.start, upTo: Place(branch: branch, moves: move),
+                exercise: runner.narration)
+            goals[index].foul = foul
+            goals[index].isReached = foul == nil && world.now <= goal.deadline ?? .end
         }
     }
 

@@ -39,6 +39,10 @@ struct LiveView {
             json.object { json in
                 json.field("text", TextMetrics.escaped(goal.condition.description))
                 json.field("isReached", goal.isReached)
+                if let foul = goal.foul {
+                    let reason = l10n.reason(foul)
+                    json.field("rejection", l10n.say("exercise.rejected", ["reason": reason]))
+                }
                 if let deadline = goal.deadline { json.field("deadline", deadline) }
             }
         }

@@ -20,7 +20,7 @@ package protocol IncidentHost {
     func save(_ report: IncidentReport) -> String
 
     /// Shows a cluster on the main screen until the user quits it.
-    func open(_ model: Model, isRecorded: Bool, on terminal: inout Screen)
+    func open(_ model: Model, on terminal: inout Screen)
 }
 
 /// Runs the incident screen on a terminal: reads keys and draws frames until the user quits.
@@ -48,7 +48,7 @@ package struct IncidentApp<Host: IncidentHost> {
                 switch screen.handle(key) {
                 case .quit: return
                 case .suspend: terminal.suspend()
-                case .open(let model): host.open(model, isRecorded: false, on: &terminal)
+                case .open(let model): host.open(model, on: &terminal)
                 case .simulate: openSimulation()
                 case .save(let isAnonymous): save(isAnonymous: isAnonymous)
                 case nil: break
@@ -76,7 +76,7 @@ package struct IncidentApp<Host: IncidentHost> {
             screen.notice = screen.say("forecast.lesson.none")
             return
         }
-        host.open(model, isRecorded: true, on: &terminal)
+        host.open(model, on: &terminal)
     }
 
     private mutating func save(isAnonymous: Bool) {

@@ -32,7 +32,9 @@ struct FormatCommand: ParsableCommand, ValidatedCommand {
                 needsFormatting = true
                 printOut(source.name)
             }
-            if write, isChanged { try TextFile.replace(file, with: text) }
+            // A line that looks unfinished is left out, but someone may have typed it.
+            let losesLine: Bool = source.unfinishedLine != nil
+            if write, isChanged { try TextFile.replace(file, with: text, keepsOld: losesLine) }
             if !check, !write { printScript(text) }
         }
         if needsFormatting { throw ExitCode(1) }

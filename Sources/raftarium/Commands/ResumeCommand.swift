@@ -50,10 +50,14 @@ struct ResumeCommand: ParsableCommand {
         guard let url = named ?? folder.latestRecording() else {
             throw reportError(say("cli.resume.none", ["folder": folder.recordings.path]))
         }
+        if path == nil, !FileManager.default.fileExists(atPath: url.path) {
+            throw reportError(say("cli.file.latestIsGone", ["file": url.path]))
+        }
         try appearance.checkTerminal()
         // Locked before it is read, so that nobody writes meanwhile.
         let locked = RecordingFile(existing: url)
-        let file = locked?.writeError == nil ? locked : nil
+        let isUTF16: Bool = TextEncoding.isUTF16(locked?.contents ?? [])
+        let file = locked?.writeError == nil && !isUTF16 ? locked : nil
         let source = try ScriptSource.load(url.path)
         guard source.hasFixedEngine else { return try continueInNewRecording(after: url) }
         var walkthrough = try source.run(isLimited: false)
@@ -78,15 +82,18 @@ struct ResumeCommand: ParsableCommand {
         let recording = file ?? RecordingFile(new: folder.newRecording())
         let (name, copy) = (url.lastPathComponent, recording.url.lastPathComponent)
         let engine = model.world.setup.engine
-        let isReadOnly = locked?.writeError != nil
-        model.showNotice(
-            file == nil
-                ? isReadOnly
-                    ? say("cli.resume.readOnly", ["name": name, "copy": copy])
-                    : say("cli.resume.inUse", ["name": name, "copy": copy])
-                : !model.world.setup.isOnEarlierEngine
-                    ? say("cli.resume.goesOn", ["name": name])
-                    : say("cli.resume.goesOnEarlier", ["name": name, "engine": engine.rawValue]))
+        if locked == nil {
+            model.showNotice(say("cli.resume.inUse", ["name": name, "copy": copy]))
+        } else if isUTF16 {
+            model.showNotice(say("cli.resume.utf16", ["name": name, "copy": copy]))
+        } else if file == nil {
+            model.showNotice(say("cli.resume.readOnly", ["name": name, "copy": copy]))
+        } else if model.world.setup.isOnEarlierEngine {
+            model.showNotice(
+                say("cli.resume.goesOnEarlier", ["name": name, "engine": engine.rawValue]))
+        } else {
+            model.showNotice(say("cli.resume.goesOn", ["name": name]))
+        }
         if let empty = empty.first {
             model.showNotice(
                 say("cli.resume.skipsEmpty", ["empty": empty.lastPathComponent, "name": name]))

@@ -48,18 +48,26 @@ struct RunCommand: ParsableCommand, ValidatedCommand {
         let limits = source.limits(printsJSON: json)
         var runner = SessionRunner(keepsEvents: json || events, limits: limits)
         var refusals = RefusalCount()
+        var answers = ScriptAnswers(hasDisks: disk)
+        defer { answers.finish() }
         for line in session.lines {
             let outcome = runner.run(line)
             refusals.note(outcome, of: line.command, in: runner)
-            report(line, outcome, of: runner, in: name)
+            if json {
+                if case .format = line.command { continue }
+                let answer: String = answer(to: line.description, outcome, of: runner)
+                answers.add(answer, to: line, hasFailed: outcome.failure != nil, in: runner)
+            } else {
+                report(line, outcome, of: runner, in: name)
+            }
             runner.forgetTold()
             if let failure = outcome.failure {
                 throw reportFailure(failure, in: name, line: line.number)
             }
         }
-        if let (line, failure) = runner.finish() {
-            throw reportFailure(failure, in: name, line: line)
-        }
+        let end = runner.finish()
+        answers.update(from: runner)
+        if let (line, failure) = end { throw reportFailure(failure, in: name, line: line) }
         for note in runner.excusedExpectations(in: name) { printError(note) }
         if !json && !events { printOut(summary(of: runner, refused: refusals.count)) }
         guard !json, source.lessonName == nil else { return }
@@ -79,10 +87,6 @@ struct RunCommand: ParsableCommand, ValidatedCommand {
         _ line: SessionLine, _ outcome: SessionRunner.Outcome, of runner: SessionRunner,
         in file: String
     ) {
-        if json {
-            if case .format = line.command { return }
-            return printJSON(answer(to: line.description, outcome, of: runner))
-        }
         if events {
             printOut("> \(line)")
             for event in runner.events(since: outcome) { printOut("\(event)") }
@@ -116,7 +120,10 @@ struct RunCommand: ParsableCommand, ValidatedCommand {
                 }
                 if case .format = line.command { continue }
                 let outcome = runner.run(line)
-                printJSON(answer(to: text, outcome, of: runner), isAnswer: true)
+                let past: Narrated? = line.isScheduled ? runner.narration.last : nil
+                let json: String = answer(
+                    to: text, outcome, of: runner, at: past?.line == number ? past : nil)
+                printJSON(json, isAnswer: true)
                 runner.forgetTold()
                 if outcome.failure != nil, exit == .success { exit = ExitCode(1) }
             } catch {
@@ -131,12 +138,15 @@ struct RunCommand: ParsableCommand, ValidatedCommand {
     }
 
     /// The JSON object that reports a command's outcome to another program.
+    /// - Parameter item: the narration whose moment to show in place of the present.
     private func answer(
-        to command: String, _ outcome: SessionRunner.Outcome, of runner: SessionRunner
+        to command: String, _ outcome: SessionRunner.Outcome, of runner: SessionRunner,
+        at item: Narrated? = nil
     ) -> String {
         let failure = outcome.failure.map { ErrorFormatter(Self.english).message($0) }
+        let world = item.flatMap { runner.history?.world(of: $0) } ?? runner.history?.world
         return WorldReport.line(
-            command: command, error: failure ?? outcome.refusal?.code, world: runner.history?.world,
+            command: command, error: failure ?? outcome.refusal?.code, world: world,
             events: runner.events(since: outcome), hasDisks: disk)
     }
 

@@ -77,10 +77,10 @@ struct AppearanceOptions: ParsableArguments, ValidatedCommand {
     /// Shows the model until the user quits, and records their actions.
     /// - Parameter arrivals: returns what a watched cluster has newly logged; nil at its log's end.
     func show(
-        _ model: Model, recorder: Recorder?,
+        _ model: Model, recorder: Recorder = Recorder(folder: StateFolder()),
         arrivals: (() -> WatchedLogUpdate?)? = nil
     ) throws {
-        let recorder: Recorder? = noRecord ? nil : recorder
+        recorder.writesToDisk = !noRecord
         var model = model
         model.setCatalog(l10n.catalog)
         if case .attached = model.world.source {
@@ -94,8 +94,11 @@ struct AppearanceOptions: ParsableArguments, ValidatedCommand {
         appearance.prepare(&model, showsStats: stats)
         model.showFailedStore()
         let name = CursesTerminal.name
-        CrashMessage.prepare(recording: recorder?.url, terminal: name)
-        recorder?.didBegin = { CrashMessage.prepare(recording: $0, terminal: name) }
+        let isOnDisk: Bool = !noRecord && model.runner.isRecorded
+        CrashMessage.prepare(recording: isOnDisk ? recorder.url : nil, terminal: name)
+        if !noRecord {
+            recorder.didBegin = { CrashMessage.prepare(recording: $0, terminal: name) }
+        }
         if linear.isOn { return linear.show(model, recorder: recorder) }
         let terminal = try appearance.openTerminal()
         var app = App(
@@ -103,23 +106,22 @@ struct AppearanceOptions: ParsableArguments, ValidatedCommand {
             frameInterval: 1_000_000 / appearance.plan.framesPerSecond.value,
             clock: realMicroseconds, arrivals: arrivals,
             write: {
-                recorder?.append($0)
-                return recorder?.writeError
+                recorder.append($0)
+                return recorder.writeError
             })
-        app.recordingNews = { recorder?.takeRenameNotice() }
+        app.recordingNews = { recorder.takeRenameNotice() }
         let progress = ClassProgress()
         app.didRecord = { model in
-            guard let recorder else { return }
-            progress.follow(&model, recordedIn: recorder.url)
-            guard let arguments = model.exportRequest.take() else { return }
-            model.lendTerminal(
-                to: SessionExport(recording: recorder.url.path, arguments: arguments).run)
+            if recorder.writesToDisk, model.runner.isRecorded {
+                progress.follow(&model, recordedIn: recorder.url)
+            }
+            recorder.serve(&model)
         }
         app.run()
         CursesTerminal.close()
         // Everything is written by now, so a quit signal need not wait for a busy disk to sync.
         CursesTerminal.reraiseExitSignal()
-        recorder?.close()
+        recorder.close()
         if let substitute = CursesTerminal.substitute {
             printError(
                 name.isEmpty
@@ -128,16 +130,16 @@ struct AppearanceOptions: ParsableArguments, ValidatedCommand {
         }
         for problem in appearance.problems { printError(problem) }
         if stats { printOut(FrameCostFormatter(l10n).summary(app.stats)) }
-        for move in recorder?.renameNotices ?? [] { printError(move) }
+        for move in recorder.renameNotices { printError(move) }
         if let wayBack = progress.wayBack { printOut(wayBack) }
         printWaysToContinue(app.model, recorder)
-        if recorder?.writeError == nil { for line in progress.handIns { printOut(line) } }
+        if recorder.writeError == nil { for line in progress.handIns { printOut(line) } }
     }
 
-    private func printWaysToContinue(_ model: Model, _ recorder: Recorder?) {
-        if let warning = recorder?.exitWarning {
+    private func printWaysToContinue(_ model: Model, _ recorder: Recorder) {
+        if let warning = recorder.exitWarning {
             printError(warning)
-        } else if let recorder, recorder.hasWritten {
+        } else if recorder.hasWritten {
             let file = recorder.url.path.shellQuoted
             printOut(
                 model.backend.nodes == nil

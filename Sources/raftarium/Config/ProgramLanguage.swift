@@ -41,7 +41,11 @@ struct ProgramLanguage {
     }
 
     private mutating func read(_ url: URL) {
-        guard let toml = TextEncoding.text(of: url) else {
+        let bytes: [UInt8]
+        do { bytes = try ScriptFile.contents(of: url.path) } catch {
+            return self.error = error.message(file: url.path, in: .english)
+        }
+        guard let toml = String(validating: bytes, as: UTF8.self) else {
             return error = MessageCatalog.english.say("language.noUTF8", ["file": url.path])
         }
         do throws(LanguageProblem) {

@@ -61,16 +61,17 @@ struct ResolvedAppearance {
     }
 
     static func read(_ folder: ConfigFolder) throws -> (Config, [String]) {
-        guard FileManager.default.isReadableFile(atPath: folder.file.path) else {
+        guard FileManager.default.fileExists(atPath: folder.file.path) else {
             guard !folder.isNamed else {
                 throw reportError(say("cli.config.noFile", ["file": folder.file.path]))
             }
             return (Config(), [])
         }
-        guard let text = TextEncoding.settings(in: folder.file) else {
-            return (Config(), [say("cli.config.noText", ["file": folder.file.path])])
+        let file: String = folder.file.path
+        do { return Config.read(try ScriptFile.settings(in: file), file: file) } catch {
+            guard !folder.isNamed else { throw reportError(error.message(file: file)) }
+            return (Config(), [error.message(file: file)])
         }
-        return Config.read(text, file: folder.file.path)
     }
 
     func openTerminal() throws -> CursesTerminal {

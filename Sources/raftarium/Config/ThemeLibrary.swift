@@ -41,10 +41,11 @@ struct ThemeLibrary {
         var own: [File] = []
         for url in urls.sorted(by: { $0.path < $1.path }) where url.pathExtension == "toml" {
             let name = url.deletingPathExtension().lastPathComponent
-            if let toml = TextEncoding.settings(in: url) {
+            do throws(ReadError) {
+                let toml = try ScriptFile.settings(in: url.path)
                 own.append(File(name: name, path: url.path, toml: toml, isOwn: true))
-            } else {
-                broken.append((name, say("cli.theme.noText", ["file": url.path])))
+            } catch {
+                broken.append((name, error.message(file: url.path)))
             }
         }
         let builtIn = BuiltInThemes.all.map { name, toml in

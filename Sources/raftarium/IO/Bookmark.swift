@@ -1,7 +1,7 @@
 import Platform
 
-/// Where the user left off, if the folder of recordings doesn't show that: on a page of a lesson,
-/// or in a recording that is stored elsewhere.
+/// Where the user left off, if the latest recording doesn't show that: on a page of a lesson, or
+/// at an earlier caption.
 struct Bookmark: Codable, Equatable {
     struct Page: Codable, Equatable {
         /// A lesson's name, or the absolute path of a script.
@@ -54,9 +54,7 @@ extension StateFolder {
             unlink(bookmarkFile.path)
             return
         }
-        try? FileManager.default.createDirectory(
-            at: recordings, withIntermediateDirectories: true,
-            attributes: [.posixPermissions: 0o700])
+        create()
         try? JSONEncoder().encode(bookmark).write(to: bookmarkFile)
     }
 }

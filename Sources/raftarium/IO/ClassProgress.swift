@@ -14,12 +14,8 @@ final class ClassProgress {
             solutions.append((model.lessonState.source ?? file.lastPathComponent, file))
         }
         let page: Bookmark.Page? = page(in: model)
-        let isElsewhere: Bool = !file.path.hasPrefix(folder.recordings.path)
-        // A session in which nothing was done must not replace what `resume` opens.
-        let isWorthResuming: Bool =
-            isElsewhere && (bookmark?.recording == file.path || StateFolder.hasOwnWork(file))
         let caption: Int? = model.revisitedPage
-        let isNeeded: Bool = page != nil || caption != nil || isWorthResuming
+        let isNeeded: Bool = page != nil || caption != nil
         let new: Bookmark? =
             isNeeded ? Bookmark(page: page, recording: file.path, caption: caption) : nil
         if new != bookmark { folder.save(new) }

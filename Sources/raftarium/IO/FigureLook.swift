@@ -18,7 +18,7 @@ struct FigureLook: Codable, Equatable {
     static func read(in folder: String) throws -> FigureLook? {
         let path = "\(folder)/\(fileName)"
         guard TextFile.isRegular(path) else { return nil }
-        let text: String = TextEncoding.settings(in: URL(fileURLWithPath: path)) ?? ""
+        let text: String = try ScriptFile.text(of: path)
         guard let look = try? JSONDecoder().decode(FigureLook.self, from: Data(text.utf8)),
             look.isValid
         else { throw reportError(say("cli.export.badLook", ["file": path])) }

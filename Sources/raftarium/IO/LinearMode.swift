@@ -9,7 +9,7 @@ import Visualizer
 /// script: its lines are echoed, so the output reads as a transcript.
 struct LinearLoop {
     private var app: LinearApp
-    private let recorder: Recorder?
+    private let recorder: Recorder
     private let isLive: Bool
     private var input = InputLines()
     /// The recording problem that was last reported to the user.
@@ -20,7 +20,7 @@ struct LinearLoop {
     /// Microseconds between reports of progress, so that a screen reader can finish each one.
     private static let progressInterval = 5_000_000
 
-    init(model: Model, recorder: Recorder?) {
+    init(model: Model, recorder: Recorder) {
         isLive = isatty(STDIN_FILENO) == 1
         app = LinearApp(model: model, isLive: isLive)
         self.recorder = recorder
@@ -48,7 +48,20 @@ struct LinearLoop {
             if !isLive { printOut("> \(line)") }
             // On a terminal, ctrl-c stops the line that is running, and not the program.
             emit(Interruption.catching(isLive ? [SIGINT] : []) { app.answer(line) })
+            serve()
             if app.takeSuspension(), isLive { CursesTerminal.stopJob() }
+        }
+    }
+
+    /// Does what needs the whole recording: an export, or quitting.
+    private mutating func serve() {
+        let result: [String] = app.export { [isLive, recorder] arguments in
+            let export = SessionExport(recorder: recorder, arguments: arguments)
+            return isLive ? export.run() : export.runUntrusted()
+        }
+        emit(result)
+        if app.isOver, let warning = recorder.takeLossWarning() {
+            emit(app.postponeQuit(warning: warning))
         }
     }
 
@@ -67,14 +80,14 @@ struct LinearLoop {
 
     /// Records what was done first, and only then prints the lines.
     private mutating func emit(_ lines: [String]) {
-        for chunk in app.takeRecordingChunks() { recorder?.append(chunk) }
-        if let recorder, recorder.writeError != problem {
+        for chunk in app.takeRecordingChunks() { recorder.append(chunk) }
+        if recorder.writeError != problem {
             problem = recorder.writeError
             printOut(
                 problem.map { say("notice.notRecorded", ["problem": $0]) }
                     ?? say("notice.recordedAgain"))
         }
-        if let notice = recorder?.takeRenameNotice() { printOut(notice) }
+        if let notice = recorder.takeRenameNotice() { printOut(notice) }
         for line in lines { printOut(line) }
         flushOutput()
     }
@@ -94,14 +107,14 @@ struct LinearOptions: ParsableArguments {
     }
 
     /// Runs linear mode until the user quits or the input ends, and records the session.
-    func show(_ model: Model, recorder: Recorder?) {
+    func show(_ model: Model, recorder: Recorder) {
         var loop = LinearLoop(model: model, recorder: recorder)
         loop.run()
-        recorder?.close()
-        if let notice = recorder?.takeRenameNotice() { printOut(notice) }
-        if let warning = recorder?.exitWarning {
+        recorder.close()
+        if let notice = recorder.takeRenameNotice() { printOut(notice) }
+        if let warning = recorder.exitWarning {
             printError(warning)
-        } else if let recorder, model.runner.isRecorded, access(recorder.url.path, F_OK) == 0 {
+        } else if model.runner.isRecorded, recorder.hasWritten {
             printOut(say("cli.linear.recorded", ["file": recorder.url.path]))
             for line in recorder.exportAdvice(hasCaptions: false) { printOut(line) }
         }

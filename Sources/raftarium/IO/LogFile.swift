@@ -1,3 +1,4 @@
+import AttachProcess
 import LogChecker
 import Platform
 
@@ -15,7 +16,8 @@ final class LogFile {
     /// Whether nothing has been read yet.
     private var isNew = true
     /// The error that stopped reading early.
-    private(set) var problem: SystemError?
+    private(set) var problem: ReadError?
+    private var decoder = ChunkDecoder()
     /// The name of the program needed to unpack the file, if it is not installed.
     private var missingProgram: String?
     /// Whether a compressed file is cut off.
@@ -29,7 +31,9 @@ final class LogFile {
         descriptor =
             path == "-"
             ? fcntl(STDIN_FILENO, F_DUPFD_CLOEXEC, 3) : open(path, O_RDONLY | O_CLOEXEC)
-        guard descriptor >= 0 else { throw SystemError(code: errno).report(reading: name) }
+        guard descriptor >= 0 else {
+            throw reportError(ReadError.system(SystemError(code: errno)).message(file: name))
+        }
         // If the file is compressed, switch to its unpacked text. Pipes are checked on first read.
         var head = [UInt8](repeating: 0, count: Decompressor.headLength)
         let count = pread(descriptor, &head, head.count, 0)
@@ -44,24 +48,25 @@ final class LogFile {
     }
 
     private func unpack(with decompressor: Decompressor) {
-        do throws(SystemError) {
-            let (process, output) = try decompressor.unpack(descriptor)
+        do throws(LaunchError) {
+            let (process, output) = try ChildProcess.startFilter(
+                decompressor.command, reading: descriptor)
             close(descriptor)
             (self.process, descriptor) = (process, output)
         } catch {
-            problem = error
-            if error.code == ENOENT { missingProgram = decompressor.commands[0][0] }
+            problem = .system(SystemError(code: error.code))
+            if error.code == ENOENT { missingProgram = decompressor.command[0] }
         }
     }
 
     /// Copies a pipe's contents to a temporary file, which the unpacking program can read.
     private func copyToTemporaryFile(_ start: [UInt8]) {
-        guard let file = tmpfile() else { return problem = SystemError(code: errno) }
+        guard let file = tmpfile() else { return problem = .system(SystemError(code: errno)) }
         defer { fclose(file) }
         var chunk = start
         while !chunk.isEmpty {
             guard fwrite(chunk, 1, chunk.count, file) == chunk.count else {
-                return problem = SystemError(code: errno)
+                return problem = .system(SystemError(code: errno))
             }
             chunk = readChunk()
         }
@@ -115,8 +120,22 @@ final class LogFile {
         return poll(&request, 1, milliseconds) > 0
     }
 
-    /// Returns the next bytes, or an empty array at the end.
+    /// Returns the next bytes in UTF-8, or an empty array at the end.
     func read() -> [UInt8] {
+        while problem == nil {
+            let chunk = readUnpacked()
+            guard !chunk.isEmpty else { break }
+            do {
+                let text = try decoder.decode(chunk)
+                if !text.isEmpty { return text }
+            } catch {
+                problem = error
+            }
+        }
+        return []
+    }
+
+    private func readUnpacked() -> [UInt8] {
         while let whileWaiting, !hasMore(within: 0) {
             let start = realMicroseconds()
             _ = hasMore(within: 100)
@@ -136,7 +155,7 @@ final class LogFile {
             repeat {
                 count = Platform.read(descriptor, buffer.baseAddress, buffer.count)
             } while count < 0 && errno == EINTR
-            if count < 0 { (problem, count) = (SystemError(code: errno), 0) }
+            if count < 0 { (problem, count) = (.system(SystemError(code: errno)), 0) }
         }
         progress?.advance(chunk.count)
         if chunk.isEmpty, let process {
@@ -166,6 +185,6 @@ final class LogFile {
         if let missingProgram {
             throw reportError(say("explain.packed", ["file": name, "program": missingProgram]))
         }
-        throw problem.report(reading: name)
+        throw reportError(problem.message(file: name))
     }
 }

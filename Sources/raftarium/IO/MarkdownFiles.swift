@@ -118,7 +118,7 @@ struct MarkdownFiles {
                 throw reportError(
                     say("cli.export.otherStory", ["folder": parent + folder, "file": path]))
             }
-            try TextFile.replace(marker, with: "")
+            if !SignedFiles.exists(marker) { try TextFile.replace(marker, with: "") }
         }
         try save(plan.files, in: folder)
         try TextFile.replace(path, with: before + SignedText.signing(plan.text) + after)
@@ -334,6 +334,6 @@ struct MarkdownFiles {
     /// Enough of a file's text to find its links, in whatever encoding an editor has saved it.
     private static func text(of file: String) -> String {
         guard TextFile.isRegular(file) else { return "" }
-        return TextEncoding.settings(in: URL(fileURLWithPath: file)) ?? ""
+        return (try? ScriptFile.settings(in: file)) ?? ""
     }
 }

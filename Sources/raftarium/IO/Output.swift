@@ -41,8 +41,8 @@ func printExport(_ content: String) {
     writeAll(content, to: STDOUT_FILENO)
 }
 
-/// Writes an image to standard output, which must not be a terminal.
-func printImage(_ bytes: [UInt8]) { writeAll(bytes[...], to: STDOUT_FILENO) }
+/// The same for an export that may be an image, which must not go to a terminal.
+func printExport(bytes: [UInt8]) { writeAll(bytes[...], to: STDOUT_FILENO) }
 
 /// Takes the place of standard error in one task. Tests run side by side in one process, so none of
 /// them can redirect the file.

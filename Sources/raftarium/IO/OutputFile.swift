@@ -1,9 +1,10 @@
 import LogChecker
 import Platform
 
-/// Writes an export or a report, but never over a script, a recording or a log.
+/// Writes an output to a path that the user has named, and destroys nothing of theirs.
 ///
-/// `export --html *.raft` and swapped arguments both name an input where the output belongs.
+/// It replaces an earlier export, and moves any other file aside. It refuses a script, a recording
+/// or a log, because `export --html *.raft` and swapped arguments both name an input by mistake.
 enum OutputFile {
     enum Format: Equatable {
         /// HTML or SVG.
@@ -12,6 +13,7 @@ enum OutputFile {
         case image
         /// One screen as plain text.
         case frame(rows: Int)
+        case recording
         case other
     }
 
@@ -27,15 +29,27 @@ enum OutputFile {
     /// Writes `text` to `path`, or to standard output for `-`.
     /// - Throws: `ExitCode(2)` after printing the reason. The file stays unchanged.
     static func write(_ text: String, to path: String, as format: Format = .markup) throws {
-        guard path != "-" else { return printExport(text) }
-        try check(path, for: format)
-        try TextFile.replace(path, with: text)
+        try save(Array(text.utf8), to: path, as: format)
     }
 
     static func write(image bytes: [UInt8], to path: String) throws {
-        guard path != "-" else { return printImage(bytes) }
-        try check(path, for: .image)
-        try TextFile.replace(path, withBytes: bytes)
+        try save(bytes, to: path, as: .image)
+    }
+
+    /// Writes a script or a test, which is the user's from then on. The command has refused a taken
+    /// name before its search, but a file may have appeared since.
+    static func create(_ path: String, with text: String) throws {
+        try TextFile.replace(path, with: text, keepsOld: true)
+    }
+
+    private static func save(_ bytes: [UInt8], to path: String, as format: Format) throws {
+        guard path != "-" else { return printExport(bytes: ExportSignature.signing(bytes)) }
+        // Writing more of the same loses nothing. That is how a recording is saved again, and how
+        // the images and subtitles of version 1.3, which have no signature, are recognized.
+        let isRepeated: Bool = contents(of: path).map(bytes.starts(with:)) == true
+        if !isRepeated { try refuseInput(at: path, for: format) }
+        let isOurs: Bool = isRepeated || isExport(path)
+        try TextFile.replace(path, withBytes: ExportSignature.signing(bytes), keepsOld: !isOurs)
     }
 
     /// - Throws: `ExitCode(2)` after printing why `path` must not be replaced.
@@ -47,6 +61,11 @@ enum OutputFile {
             let reason = SystemError(code: errno)
             throw reportError(say("cli.file.unwritable", ["file": path, "reason": reason]))
         }
+        // A recording may replace an earlier copy, which only its text can tell.
+        if format != .recording { try refuseInput(at: path, for: format) }
+    }
+
+    private static func refuseInput(at path: String, for format: Format) throws {
         guard let reason = protection(of: path, from: format) else { return }
         throw reportError(say(.member(reason.rawValue, of: "cli.file.protected"), ["file": path]))
     }
@@ -55,9 +74,9 @@ enum OutputFile {
         let bytes = start(of: path)
         guard !bytes.isEmpty else { return nil }
         if format == .image, isImage(bytes) { return nil }
-        let text = String(decoding: TextEncoding.utf8(bytes), as: UTF8.self)
+        let text = String(decoding: (try? TextEncoding.utf8(bytes)) ?? bytes, as: UTF8.self)
         let lines = text.drop { $0 == "\u{FEFF}" }.split(whereSeparator: \.isNewline)
-        if isExport(lines) { return nil }
+        if resemblesExport(lines) { return nil }
         let suffixes = URL(fileURLWithPath: path).lastPathComponent.lowercased()
             .split(separator: ".").dropFirst()
         if suffixes.last == "raft" || isScript(lines) { return .script }
@@ -67,7 +86,8 @@ enum OutputFile {
         if case .frame(let rows) = format, isDrawn || bytes.count(where: { $0 == 10 }) == rows {
             return nil
         }
-        if hasEvents(bytes) { return .log }
+        if case .frame = format, ExportSignature.isExport(bytes) { return nil }
+        if hasEvents(Array(text.utf8)) { return .log }
         if format == .image {
             return ["png", "gif", "mp4"].contains(suffixes.last) ? nil : .notImage
         }
@@ -85,8 +105,20 @@ enum OutputFile {
         return Array(bytes.prefix(max(0, count)))
     }
 
-    /// Whether an earlier export wrote the file. Exports describe elections too, as logs do.
-    private static func isExport(_ lines: [Substring]) -> Bool {
+    private static func isExport(_ path: String) -> Bool {
+        let bytes = start(of: path)
+        if ExportSignature.isExport(bytes) { return true }
+        // An article's figure has its stamp at the end.
+        return bytes.starts(with: StampedPNG.signature) && StampedPNG(at: path)?.isUnedited == true
+    }
+
+    private static func contents(of path: String) -> Data? {
+        guard TextFile.isRegular(path) else { return nil }
+        return try? Data(contentsOf: URL(fileURLWithPath: path), options: .mappedIfSafe)
+    }
+
+    /// Whether the file has the format of an export, which may describe elections as a log does.
+    private static func resemblesExport(_ lines: [Substring]) -> Bool {
         guard let first = lines.first else { return true }
         let starts = ["<!doctype", "<svg", "webvtt", "{\"version\":2,\"width\":"]
         return starts.contains(where: first.prefix(32).lowercased().hasPrefix)

@@ -18,6 +18,8 @@ final class Recorder {
     private var hasBegun = false
     /// Whether anything has been written to disk.
     private(set) var hasWritten = false
+    /// If false, the recordings exist only in memory, for `:export`.
+    var writesToDisk = true
     /// Called with the file of each recording that begins.
     var didBegin: (URL) -> Void = { _ in }
 
@@ -78,6 +80,28 @@ final class Recorder {
         file.writeError ?? (earlier + Array(suspended.values)).lazy.compactMap(\.writeError).first
     }
 
+    /// The current recording's file; nil unless it holds all of `contents`.
+    var completeFile: URL? {
+        file.isOnDisk && file.isWritten && TextFile.isRegular(url.path) ? url : nil
+    }
+
+    var contents: [UInt8] { file.contents }
+
+    /// Notes that the current recording has been saved elsewhere.
+    func noteCopy() { file.acceptRisk() }
+
+    /// A warning if quitting now would lose work. It comes again only after more work.
+    func takeLossWarning() -> String? {
+        if file.hasWorkAtRisk {
+            file.acceptRisk()
+            return say("notice.wouldLoseWork")
+        }
+        // `:export` saves only the current recording.
+        let others = (earlier + suspended.values).filter(\.hasWorkAtRisk)
+        for recording in others { recording.acceptRisk() }
+        return others.isEmpty ? nil : say("notice.wouldLoseOtherWork")
+    }
+
     /// The warning to print on exit if some or all of the recording is not on disk.
     var exitWarning: String? {
         writeError.map {
@@ -111,7 +135,7 @@ final class Recorder {
             recording = chunk.recording
             if let known = suspended.removeValue(forKey: recording) {
                 file = known
-                file.touch()
+                if writesToDisk { file.touch() }
                 didBegin(url)
             }
         }
@@ -128,12 +152,15 @@ final class Recorder {
             if isFirst { file.append(Recorder.signature.utf8) }
         }
         flush()
+        if !lines.isEmpty, let completeFile { folder.noteWork(in: completeFile) }
     }
 
     func close() {
+        guard writesToDisk else { return }
         flush()
         for old in suspended.values { trackRename(old) { $0.close() } }
         trackRename(file) { $0.close() }
+        if let completeFile { folder.noteWork(in: completeFile) }
     }
 
     /// Runs `body` on a file, and adds a notice if the recording moved to another name.
@@ -147,6 +174,7 @@ final class Recorder {
     }
 
     private func flush() {
+        guard writesToDisk else { return }
         for old in earlier { trackRename(old) { $0.close() } }
         earlier.removeAll(where: \.isWritten)
         for old in suspended.values where !old.isWritten { trackRename(old) { $0.flush() } }
@@ -162,6 +190,10 @@ final class Recorder {
 
     /// Goes on to the file for a new cluster. That is the user's own file while it is unused.
     private func leaveFile() {
+        guard writesToDisk else {
+            file = RecordingFile(new: folder.newRecording())
+            return
+        }
         let old: RecordingFile = file
         // A suspended recording stays open, because it continues later.
         let isSuspended = suspended.values.contains { $0 === old }

@@ -13,12 +13,11 @@ final class RecordingFile {
     /// What the file holds.
     private var written: [UInt8] = []
     private var unwritten: [UInt8] = []
-    /// The encoding at the end of the file, which appended text uses too.
-    private var encoding = TextEncoding.utf8Text
     /// The error that keeps something from being written; nil if everything is written.
     private(set) var writeError: String?
     /// Whether any of the recording is on disk.
     private(set) var isOnDisk = false
+    private var sizeAtLastNotice = 0
 
     /// - Parameter url: where to create the file once something is appended.
     init(new url: URL) { self.url = url }
@@ -34,7 +33,6 @@ final class RecordingFile {
         }
         isOnDisk = true
         written = (try? Data(contentsOf: url)).map(Array.init) ?? []
-        encoding = TextEncoding(atEndOf: written)
         guard flock(descriptor, LOCK_EX | LOCK_NB) == 0 || errno != EWOULDBLOCK else { return nil }
     }
 
@@ -42,16 +40,29 @@ final class RecordingFile {
 
     var isWritten: Bool { unwritten.isEmpty }
 
-    func append(_ bytes: some Sequence<UInt8>) {
-        unwritten.append(contentsOf: encoding.bytes(of: Array(bytes)))
+    /// The whole recording, whether or not it is on disk.
+    var contents: [UInt8] { written + unwritten }
+
+    /// Whether quitting would lose something that the user has done, without their knowing.
+    var hasWorkAtRisk: Bool {
+        writeError != nil && size != sizeAtLastNotice && !StateFolder.isUnused(Data(contents))
     }
 
-    /// Empties the file if it has nothing after the line that creates its cluster.
+    /// Call it when the user has been warned of a loss, or has saved a copy.
+    func acceptRisk() { sizeAtLastNotice = size }
+
+    private var size: Int { written.count + unwritten.count }
+
+    func append(_ bytes: some Sequence<UInt8>) { unwritten.append(contentsOf: bytes) }
+
+    /// Empties a file of this session if it has nothing after the line that creates its cluster.
     /// - Returns: whether it did.
     func startOverIfUnused() -> Bool {
         let linesOfHeader = 3
-        let lines = (written + unwritten).split(separator: UInt8(ascii: "\n"))
-        guard lines.count == linesOfHeader, lines.last?.starts(with: "cluster ".utf8) == true,
+        let lines = contents.split(separator: UInt8(ascii: "\n"))
+        let isResumed: Bool = isOnDisk && original == nil
+        guard !isResumed, lines.count == linesOfHeader,
+            lines.last?.starts(with: "cluster ".utf8) == true,
             descriptor < 0 || isIntact() && ftruncate(descriptor, 0) == 0
         else { return false }
         (written, unwritten) = ([], [])
@@ -61,7 +72,7 @@ final class RecordingFile {
     /// Removes a last line that its writer did not finish.
     func removeUnfinishedLine() -> Bool {
         guard !written.isEmpty else { return false }
-        written.removeSubrange(encoding.endOfLines(in: written)...)
+        written.removeSubrange(Self.endOfLines(in: written[...])...)
         return ftruncate(descriptor, off_t(written.count)) == 0
     }
 
@@ -92,7 +103,7 @@ final class RecordingFile {
 
     /// An edited caption is an `unsay` and then the new line, so half of that would lose both.
     private func takeBackRemoval(since start: Int) {
-        guard written[start...].contains(encoding.bytes(of: Array("unsay".utf8))),
+        guard written[start...].contains(Array("unsay".utf8)),
             ftruncate(descriptor, off_t(start)) == 0
         else { return }
         unwritten.insert(contentsOf: written[start...], at: 0)
@@ -149,10 +160,15 @@ final class RecordingFile {
         guard opened.st_size != written.count, let data = try? Data(contentsOf: url) else {
             return true
         }
-        let lastLine = written[encoding.endOfLines(in: written.dropLast(2))...]
+        let lastLine = written[Self.endOfLines(in: written.dropLast())...]
         guard data.suffix(lastLine.count).elementsEqual(lastLine) else { return false }
         written = Array(data)
         return true
+    }
+
+    /// The offset just after the last newline.
+    private static func endOfLines(in bytes: ArraySlice<UInt8>) -> Int {
+        bytes.lastIndex(of: UInt8(ascii: "\n")).map { $0 + 1 } ?? 0
     }
 
     private func recordError() { writeError = "\(url.path): \(String(cString: strerror(errno)))" }

@@ -5,7 +5,10 @@ import RaftSim
 
 extension ScriptSource {
     /// Its name without the folders of its path, which are private.
-    var publicName: String { String(name.split(separator: "/").last ?? "") }
+    var publicName: String {
+        guard name != ScriptFile.name(of: "-") else { return say("cli.export.untitled") }
+        return String(name.split(separator: "/").last ?? "")
+    }
 
     /// The heading of a story without a title. An automatic recording's name is only a time stamp.
     var fallbackTitle: String {

@@ -39,7 +39,11 @@ struct ScriptSource {
     static func load(
         _ name: String, others: [String] = [], admitsAbsentNodes: Bool = false
     ) throws -> ScriptSource {
+        let isLatest: Bool = name != path(of: name)
         let name = path(of: name)
+        if isLatest, !FileManager.default.fileExists(atPath: name) {
+            throw reportError(say("cli.file.latestIsGone", ["file": name]))
+        }
         // A folder, such as an exported site, doesn't hide the lesson that it is named after.
         if !TextFile.isRegular(name), let scenario = ScenarioLibrary.named(name) {
             return try ScriptSource(scenario)

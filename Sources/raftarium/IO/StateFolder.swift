@@ -43,19 +43,45 @@ struct StateFolder {
         latestOwnRecording() ?? recordingsByAge().first { !$0.isEmptyFile }
     }
 
+    /// One that is stored elsewhere counts even if it is gone, or an older session would take its
+    /// place unnoticed.
     func latestOwnRecording() -> URL? {
-        recordingsByAge().first(where: Self.hasOwnWork)
+        let inFolder: URL? = recordingsByAge().first(where: Self.hasOwnWork)
+        guard let path = try? String(contentsOf: elsewhereFile, encoding: .utf8), !path.isEmpty,
+            elsewhereFile.modificationDate >= inFolder?.modificationDate ?? .distantPast
+        else { return inFolder }
+        return URL(fileURLWithPath: path)
+    }
+
+    /// Holds the path of the latest recording outside the folder, and is as old as its last line.
+    private var elsewhereFile: URL {
+        recordings.deletingLastPathComponent().appendingPathComponent("latest-elsewhere")
+    }
+
+    /// Makes a recording the latest one, wherever it is stored. Call it after every write.
+    func noteWork(in recording: URL) {
+        let isInFolder: Bool = recording.deletingLastPathComponent().path == recordings.path
+        guard !isInFolder, Self.hasOwnWork(recording) else { return }
+        create()
+        try? Data(recording.path.utf8).write(to: elsewhereFile)
+    }
+
+    /// A failure shows when something is written there.
+    func create() {
+        try? FileManager.default.createDirectory(
+            at: recordings, withIntermediateDirectories: true,
+            attributes: [.posixPermissions: 0o700])
     }
 
     static func hasOwnWork(_ recording: URL) -> Bool {
-        !recording.isEmptyFile && !isUnused(recording)
+        guard let data = try? Data(contentsOf: recording, options: .mappedIfSafe) else {
+            return true
+        }
+        return !data.isEmpty && !isUnused(data)
     }
 
     /// Whether a recording has only a new cluster, or a script that was only read.
-    private static func isUnused(_ recording: URL) -> Bool {
-        guard let data = try? Data(contentsOf: recording, options: .mappedIfSafe) else {
-            return false
-        }
+    static func isUnused(_ data: Data) -> Bool {
         let lines: [Substring] = String(decoding: data.suffix(examinedBytes), as: UTF8.self)
             .split(whereSeparator: \.isNewline)
         if lines.last?.hasPrefix("cluster ") == true { return true }

@@ -3,15 +3,20 @@ import Platform
 /// Writes whole files so that nobody ever sees a half-written one.
 enum TextFile {
     /// Replaces a file with `text`: writes a temporary file next to it, syncs that, and renames it.
-    /// Links, the file's mode and its owner are preserved.
+    /// Links, the file's mode and its owner are preserved. A path that the user has named for an
+    /// output goes through `OutputFile` instead.
     /// - Throws: `ExitCode(2)` after printing the file and the reason. The file stays unchanged.
-    static func replace(_ path: String, with text: String) throws {
-        try replace(path, withBytes: Array(text.utf8))
+    static func replace(_ path: String, with text: String, keepsOld: Bool = false) throws {
+        try replace(path, withBytes: Array(text.utf8), keepsOld: keepsOld)
     }
 
-    static func replace(_ path: String, withBytes bytes: [UInt8]) throws {
+    /// - Parameter keepsOld: whether to move a regular file with any content aside, and say so.
+    static func replace(_ path: String, withBytes bytes: [UInt8], keepsOld: Bool = false) throws {
         do throws(SystemError) {
-            try replaceContents(bytes, at: path)
+            guard let backup = try replaceContents(bytes, at: path, keepsOld: keepsOld) else {
+                return
+            }
+            printError(say("cli.file.movedAside", ["file": path, "backup": backup]))
         } catch {
             throw reportError(say("cli.file.unwritable", ["file": path, "reason": error]))
         }
@@ -36,34 +41,71 @@ enum TextFile {
         }
     }
 
-    private static func replaceContents(_ bytes: [UInt8], at path: String) throws(SystemError) {
+    /// - Returns: the new name of the old file, if it was moved aside.
+    private static func replaceContents(_ bytes: [UInt8], at path: String, keepsOld: Bool)
+        throws(SystemError) -> String?
+    {
         var old = stat()
         let exists = stat(path, &old) == 0
         // A pipe or a device is written to directly.
         guard !exists || old.st_mode & S_IFMT == S_IFREG, let target = target(of: path, exists)
-        else { return try writeFile(with: bytes, path, O_CREAT | O_TRUNC) }
+        else {
+            try writeFile(with: bytes, path, O_CREAT | O_TRUNC)
+            return nil
+        }
+        let movesOld = keepsOld && old.st_size > 0
         let temporaryPath = temporaryPath(target)
+        defer { unlink(temporaryPath) }
         do throws(SystemError) {
             try writeFile(with: bytes, temporaryPath, O_CREAT | O_EXCL, like: exists ? old : nil)
         } catch {
-            unlink(temporaryPath)
             // If the folder allows no new file, the old file may still be writable.
-            guard exists, [EACCES, EPERM].contains(error.code) else { throw error }
-            return try writeFile(with: bytes, target, O_TRUNC)
+            guard exists, !movesOld, [EACCES, EPERM].contains(error.code) else { throw error }
+            try writeFile(with: bytes, target, O_TRUNC)
+            return nil
         }
-        defer { unlink(temporaryPath) }
         // Overwrite in place to keep hard links. The temporary copy stays until that is done.
-        if exists, old.st_nlink > 1 { return try writeFile(with: bytes, target, O_TRUNC) }
-        guard rename(temporaryPath, target) == 0 else { throw SystemError(code: errno) }
+        if !movesOld, old.st_nlink > 1 {
+            try writeFile(with: bytes, target, O_TRUNC)
+            return nil
+        }
+        let backup: String? = movesOld ? try moveAside(target) : nil
+        guard rename(temporaryPath, target) == 0 else {
+            let error = SystemError(code: errno)
+            if let backup { rename(backup, target) }
+            throw error
+        }
+        return backup
     }
 
-    /// The file that a link points to; nil if that file does not exist yet.
-    private static func target(of path: String, _ exists: Bool) -> String? {
-        guard exists else {
-            var link = stat()
-            return lstat(path, &link) == 0 ? nil : path
+    /// Gives a file the first free name of `index.html.bak`, `index.html.bak2`, ….
+    private static func moveAside(_ path: String) throws(SystemError) -> String {
+        var backup = path + ".bak"
+        var number = 1
+        // `rename` would replace what is there, so claim the name first.
+        while true {
+            let claim = open(backup, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0o600)
+            if claim >= 0 {
+                close(claim)
+                break
+            }
+            guard errno == EEXIST else { throw SystemError(code: errno) }
+            number += 1
+            backup = "\(path).bak\(number)"
         }
-        guard let real = realpath(path, nil) else { return nil }
+        guard rename(path, backup) == 0 else {
+            let error = SystemError(code: errno)
+            unlink(backup)
+            throw error
+        }
+        return backup
+    }
+
+    /// The file itself, or the one that a link points to; nil if that one does not exist yet.
+    private static func target(of path: String, _ exists: Bool) -> String? {
+        var link = stat()
+        guard lstat(path, &link) == 0, link.st_mode & S_IFMT == S_IFLNK else { return path }
+        guard exists, let real = realpath(path, nil) else { return nil }
         defer { free(real) }
         return String(cString: real)
     }

@@ -30,10 +30,13 @@ struct StampedPNG {
     /// - Precondition: `stamp` is ASCII, and ends with a newline.
     static func stamping(_ png: [UInt8], with stamp: String) -> [UInt8] {
         let data: [UInt8] = keyword + (stamp + digest(of: chunks(of: png))).utf8
+        return png.dropLast(chunkOverhead) + textChunk(data) + png.suffix(chunkOverhead)
+    }
+
+    /// - Parameter data: a keyword, a zero, and the text.
+    static func textChunk(_ data: [UInt8]) -> [UInt8] {
         let checked: [UInt8] = "tEXt".utf8 + data
-        let chunk: [UInt8] =
-            bytes(of: UInt32(data.count)) + checked + bytes(of: Checksum.crc32(checked))
-        return png.dropLast(chunkOverhead) + chunk + png.suffix(chunkOverhead)
+        return bytes(of: UInt32(data.count)) + checked + bytes(of: Checksum.crc32(checked))
     }
 
     private static func chunks(of png: [UInt8]) -> [Chunk] {

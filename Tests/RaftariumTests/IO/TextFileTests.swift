@@ -38,32 +38,34 @@ struct TextFileTests {
         expectRefusal("cannot be written") { try TextFile.replace("/dev/full", with: "x") }
     }
 
-    @Test("UTF-16 is read in both byte orders, with or without a BOM; UTF-8 is unchanged")
-    func encodings() {
-        let text = "raftarium 1\nsay \"城\"\n"
-        let low = text.utf16.flatMap { [UInt8($0 & 0xFF), UInt8($0 >> 8)] }
-        let high = text.utf16.flatMap { [UInt8($0 >> 8), UInt8($0 & 0xFF)] }
-        for bytes in [[0xFF, 0xFE] + low, low, [0xFE, 0xFF] + high, high, Array(text.utf8)] {
-            #expect(TextEncoding.utf8(bytes) == Array(text.utf8))
+    private func utf16(_ text: String, isBigEndian: Bool) -> [UInt8] {
+        ("\u{FEFF}" + text).utf16.flatMap { unit in
+            let bytes = [UInt8(unit >> 8), UInt8(unit & 0xFF)]
+            return isBigEndian ? bytes : bytes.reversed()
         }
-        #expect(TextEncoding.utf8([0xC1, 0xEC]) == [0xC1, 0xEC])
     }
 
-    @Test("a UTF-16 recording continues in UTF-16, and UTF-8 appended to one is still read")
-    func endOfRecording() {
+    @Test("UTF-16 is read by its byte order mark, with UTF-8 that was appended to a recording")
+    func encodings() throws {
         let (text, more) = ("raftarium 1\nsay \"城\"\n", "@69 restart n1\n")
         for isBigEndian in [false, true] {
-            let wide = TextEncoding.utf16Text(isBigEndian: isBigEndian)
-            let start = wide.bytes(of: Array(text.utf8))
-            #expect(TextEncoding(atEndOf: start).bytes(of: [65]) == wide.bytes(of: [65]))
-            let end = wide.endOfLines(in: start + wide.bytes(of: Array("@5 say".utf8)) + [1])
-            #expect(end == start.count)
-            let mixed = start + more.utf8
-            let broken = TextEncoding.utf8Text.endOfLines(
-                in: mixed + Array("@7 say \"caf".utf8) + [0xC3])
-            #expect(broken == mixed.count)
-            #expect(TextEncoding.utf8(mixed) == Array((text + more).utf8))
-            #expect(TextEncoding(atEndOf: mixed).bytes(of: [65]) == [65])
+            let wide = utf16(text, isBigEndian: isBigEndian)
+            #expect(try TextEncoding.utf8(wide) == Array(text.utf8))
+            #expect(try TextEncoding.utf8(wide + more.utf8) == Array((text + more).utf8))
+        }
+        #expect(try TextEncoding.utf8([0xC1, 0xEC]) == [0xC1, 0xEC])
+    }
+
+    @Test("a log is decoded alike in chunks of any size", arguments: [1, 2, 3, 7, 4096])
+    func chunks(size: Int) throws {
+        let text = "# 上 😀\nS1 becomes leader\n"
+        let encoded = [false, true].map { utf16(text, isBigEndian: $0) } + [Array(text.utf8)]
+        for bytes in encoded {
+            var decoder = ChunkDecoder()
+            let decoded = try stride(from: 0, to: bytes.count, by: size).flatMap {
+                try decoder.decode(Array(bytes[$0...].prefix(size)))
+            }
+            #expect(decoded == Array(text.utf8))
         }
     }
 

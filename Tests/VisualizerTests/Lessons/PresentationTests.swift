@@ -222,6 +222,32 @@ struct PresentationTests {
         #expect(screen(of: model).text.contains("✓ reached: "))
     }
 
+    @Test(
+        "a goal reached by breaking Raft does not count, until you go back and do without",
+        arguments: [
+            (":break double-vote\n", "a bug was injected"),
+            (":crash n3\n:wipe n3\n", "a disk was wiped"),
+        ])
+    func foul(keys: String, reason: String) throws {
+        let text = """
+            raftarium 1
+            cluster nodes=3 seed=7
+            run until leader
+            goal n1.alive == no
+            """
+        var model = try modelPresenting(text, size: Size(width: 120, height: 40), presents: false)
+        press("G", on: &model)
+        let start = model.history.moves
+        press(keys + ":crash n1\n", on: &model)
+        #expect(model.input.notice?.text.contains("doesn't count, because " + reason) == true)
+        #expect(screen(of: model).text.contains("rejected: n1.alive == no, " + reason))
+        #expect(!model.hasSolvedExercise)
+        model.runner.history?.go(toMove: start)
+        model.synchronize()
+        press(":crash n1\n", on: &model)
+        #expect(model.hasSolvedExercise)
+    }
+
     @Test("a goal reached after its deadline does not count")
     func late() throws {
         let text = """

@@ -330,7 +330,7 @@ extension Command {
 extension Narration {
     /// Whether the line immediately advances the simulation to its step. Digests and expected
     /// violations do, because they record how far a branch ran. Other narration waits.
-    var advancesSimulation: Bool {
+    package var advancesSimulation: Bool {
         switch self {
         case .check: true
         case .expect(let condition): condition.asksForViolation

@@ -14,6 +14,7 @@ public struct GoalReport: Hashable, Sendable {
     package enum Objection: Hashable, Sendable {
         case late(Duration)
         case forbidden(command: String)
+        case foul(Foul)
     }
 
     public struct Reached: Hashable, Sendable {
@@ -45,6 +46,8 @@ extension Walkthrough {
                 let moves = own.place.moves..<own.place.moves + reached.steps + reached.inputs
                 if let exercise, let command = firstBreach(of: exercise, on: branch, in: moves) {
                     objection = .forbidden(command: command)
+                } else if let foul = foul(on: branch, in: moves, setBy: exercise) {
+                    objection = .foul(foul)
                 } else if let within, reached.time > within {
                     objection = .late(reached.time)
                 } else {
@@ -61,6 +64,15 @@ extension Walkthrough {
 
     package var goalItems: [Narrated] {
         items.filter { if case .goal = $0.narration { true } else { false } }
+    }
+
+    private func foul(on branch: Branch, in moves: Range<Int>, setBy exercise: Walkthrough?)
+        -> Foul?
+    {
+        let journal = exercise?.runner.history?.branch.journal ?? []
+        return runner.history?.foul(
+            since: moves.lowerBound, upTo: Place(branch: branch.id, moves: moves.upperBound),
+            exercise: (exercise ?? self).items, given: journal.map { $0.input })
     }
 
     /// The first command among some moves that the exercise has forbidden by then.

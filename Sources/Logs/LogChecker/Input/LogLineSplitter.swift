@@ -1,5 +1,5 @@
-/// The lines of a real-world log, which may have any line endings, colors or the encoding of a
-/// Windows shell, and may be cut off mid-line.
+/// The lines of a real-world log in UTF-8, which may have any line endings and colors, and may be
+/// cut off mid-line.
 package struct LogLineSplitter {
     typealias Line = LogLine
 
@@ -10,7 +10,6 @@ package struct LogLineSplitter {
     private var chunk: [UInt8] = []
     private var offset = 0
     private var number = 0
-    private var isUTF16: Bool?
     /// Whether lines end with a carriage return alone; nil until a line has ended.
     private var endsWithReturn: Bool?
     private var json = JSONLogNormalizer()
@@ -21,12 +20,6 @@ package struct LogLineSplitter {
     package init(read: @escaping () -> [UInt8]) {
         self.read = read
         chunk = read()
-        // The first two bytes reveal the encoding.
-        while chunk.count == 1 {
-            let more = read()
-            if more.isEmpty { break }
-            chunk += more
-        }
         normalizeChunk()
     }
 
@@ -82,18 +75,12 @@ package struct LogLineSplitter {
 
     private mutating func fill() {
         offset = 0
-        repeat {
-            chunk = read()
-            guard !chunk.isEmpty else { return }
-            normalizeChunk()
-        } while chunk.isEmpty
+        chunk = read()
+        normalizeChunk()
     }
 
-    /// Converts the UTF-16 of Windows PowerShell to single bytes, and turns line endings that are
-    /// only a carriage return into line feeds.
+    /// Turns line endings that are only a carriage return into line feeds.
     private mutating func normalizeChunk() {
-        if isUTF16 == nil, !chunk.isEmpty { isUTF16 = chunk.starts(with: [0xFF, 0xFE]) }
-        if isUTF16 == true { chunk.removeAll { $0 == 0 || $0 >= 0xFE } }
         if endsWithReturn == nil {
             let feeds = chunk.count { $0 == 0x0A }
             let returns = zip(chunk, chunk.dropFirst()).count { $0 == 0x0D && $1 != 0x0A }

@@ -1,16 +1,26 @@
-/// Exports the session without leaving it. The program does the work, from the recording.
+/// Exports the session without leaving it. The program does the work, from the recording,
+/// which it has in memory even if that is not on disk.
 extension Model {
     /// - Returns: false without arguments.
     mutating func requestExport(_ arguments: String) -> Bool {
         guard !arguments.allSatisfy(\.isWhitespace) else { return false }
         pause()
-        if isRecording {
+        if runner.isRecorded {
             runner.noteProgress(now: true)
             exportRequest = arguments
         } else {
-            showError(l10n.say("notice.hasNoRecording"))
+            showError(recordingAdvice)
         }
         return true
+    }
+
+    /// Whether the user has asked to quit, and can still be asked to save something first.
+    package var canPostponeQuit: Bool { hasQuit && !input.hasEnded }
+
+    package mutating func postponeQuit(warning: String) {
+        hasQuit = false
+        pause()
+        showError(warning)
     }
 
     /// Lends the terminal to a program before the next frame.

@@ -37,12 +37,8 @@ extension PromptQuery {
         PromptQuery("export FILE [OPTION]…", example: "export notes.md") {
             $0.requestExport(String($1.line.after(words: 1)))
         }
-        .linear(0...99) { app, _ in
-            let model: Model = app.model
-            return [
-                model.l10n.say(
-                    model.isRecording ? "notice.exportsFromShell" : "notice.hasNoRecording")
-            ]
+        .linear(1...99) { app, words in
+            app.model.requestExport(words.joined(separator: " ")) ? [] : nil
         },
         PromptQuery.withEffects("branches", example: "branches") { model, words in
             words.isEmpty ? [.open(BranchTree(in: model))] : nil

@@ -12,7 +12,7 @@ struct ExerciseGoal: Sendable {
     let place: Place
     let step: Int
     let time: VirtualTime
-    /// Where it was first reached, for each branch on which it was.
+    /// Where it first held, for each branch on which it did.
     private var results: [Reached] = []
     /// The place up to which the branch has been checked for the goal.
     private var checked: Place?
@@ -21,6 +21,8 @@ struct ExerciseGoal: Sendable {
         let place: Place
         let steps: Int
         let inputs: Int
+        /// Why it doesn't count; nil if it does.
+        let foul: Foul?
 
         /// What it took to reach the goal, in steps and inputs.
         func cost(_ l10n: Localizer) -> String {
@@ -43,7 +45,10 @@ struct ExerciseGoal: Sendable {
     }
 
     func announcement(of result: Reached, _ l10n: Localizer) -> String {
-        task == nil
+        if let foul = result.foul {
+            return l10n.say("exercise.rejected", ["reason": l10n.reason(foul)])
+        }
+        return task == nil
             ? l10n.say("exercise.reached", ["goal": condition, "cost": result.cost(l10n)])
             : l10n.say("exercise.done", ["cost": result.cost(l10n)])
     }
@@ -64,6 +69,13 @@ struct ExerciseGoal: Sendable {
 
     /// Where the goal was reached before the cursor; nil if it has not been reached yet.
     func result(in history: History) -> Reached? {
+        outcome(in: history).flatMap { $0.foul == nil ? $0 : nil }
+    }
+
+    /// Why the goal doesn't count although it held before the cursor.
+    func foul(in history: History) -> Foul? { outcome(in: history)?.foul }
+
+    private func outcome(in history: History) -> Reached? {
         let branch = history.branch
         return results.first {
             history.isPast($0.place, of: branch) && $0.place.moves <= history.moves
@@ -72,14 +84,14 @@ struct ExerciseGoal: Sendable {
 
     /// Whether the deadline has passed at the cursor without the goal being reached.
     func isLate(in history: History) -> Bool {
-        guard let deadline, result(in: history) == nil else { return false }
+        guard let deadline, outcome(in: history) == nil else { return false }
         return history.world.now > deadline
     }
 
     /// The first unchecked move up to the cursor; nil if there is nothing to check.
     func firstUncheckedMove(in history: History) -> Int? {
         let here = history.place
-        guard counts(in: history), result(in: history) == nil
+        guard counts(in: history), outcome(in: history) == nil
         else { return nil }
         let first = checked.flatMap { $0.branch == here.branch ? $0.moves + 1 : nil } ?? place.moves
         return first <= here.moves ? first : nil
@@ -108,7 +120,10 @@ struct ExerciseGoal: Sendable {
             guard earlier ?? player.world.now <= deadline else { return nil }
         }
         let steps = player.history.branch.steps(atMove: found) - step
-        let result = Reached(place: end, steps: steps, inputs: found - place.moves - steps)
+        let foul = player.history.foul(
+            since: place.moves, upTo: end, exercise: player.runner.narration)
+        let result = Reached(
+            place: end, steps: steps, inputs: found - place.moves - steps, foul: foul)
         results.append(result)
         return result
     }

@@ -28,10 +28,12 @@ struct GoalView: View, ModelLocalizing {
         let goals = model.lessonState.goals.filter { $0.counts(in: model.history) }
         let open = goals.first { $0.result(in: model.history) == nil }
         guard let goal = open ?? goals.last else { return }
-        let cost: String? = goal.result(in: model.history)?.cost(l10n)
+        let outcome: String? =
+            goal.foul(in: model.history).map(l10n.reason)
+            ?? goal.result(in: model.history)?.cost(l10n)
         var line: StyledLine = status(of: goal, buffer.glyphs)
         guard let task = goal.task else {
-            line.append(goal.text + (cost.map { ", \($0)" } ?? ""))
+            line.append(goal.text + (outcome.map { ", \($0)" } ?? ""))
             if let forbidden {
                 line.append("  " + say("caption.forbidden", ["commands": forbidden]), .textDim)
             }
@@ -39,7 +41,7 @@ struct GoalView: View, ModelLocalizing {
         }
         line.render(in: rect.row(0), on: &buffer)
         let lines: [StyledLine] = Self.wrap(task, width: rect.width).map { StyledLine($0) }
-        let details: [String] = Self.wrap(cost ?? limits(of: goal), width: rect.width)
+        let details: [String] = Self.wrap(outcome ?? limits(of: goal), width: rect.width)
         buffer.write(
             lines + details.map { StyledLine($0, .textDim) },
             in: rect.dropFirst(columns: line.width(buffer.glyphs)))
@@ -55,6 +57,8 @@ struct GoalView: View, ModelLocalizing {
         let (text, style): (String, StyleRole) =
             if goal.result(in: model.history) != nil {
                 (say("caption.reached", ["check": glyphs.check]), .invariantOK)
+            } else if goal.foul(in: model.history) != nil {
+                (say("caption.rejected", ["cross": glyphs.cross]), .invariantBroken)
             } else if goal.isLate(in: model.history) {
                 (say("caption.tooLate", ["cross": glyphs.cross]), .invariantBroken)
             } else {

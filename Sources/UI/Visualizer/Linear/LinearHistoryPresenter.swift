@@ -110,6 +110,10 @@ struct LinearHistoryPresenter: ModelLocalizing {
             let cost = end.cost(l10n)
             return format.line(.goal, say("linear.reached", ["text": goal.text, "steps": cost]))
         }
+        if let foul = goal.foul(in: model.history) {
+            let text = say("linear.rejected", ["text": goal.text, "reason": l10n.reason(foul)])
+            return format.line(.goal, text)
+        }
         let isLate = goal.isLate(in: model.history)
         return format.line(
             .goal, say(isLate ? "linear.tooLate" : "linear.open", ["text": goal.text]))

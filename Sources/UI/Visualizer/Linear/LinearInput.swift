@@ -17,8 +17,6 @@ enum LinearInput {
         if let action = action(ofKey: text, isPresenting: model.lessonState.presentation != nil) {
             return .action(action)
         }
-        // Only the screen can lend the terminal to an export.
-        if text.hasPrefix(":export ") { return meaning(of: String(text.dropFirst()), in: model) }
         if text.hasPrefix(":") { return .command(String(text.dropFirst()).trimmed) }
         let words = text.split(separator: " ").map(String.init)
         guard let first = words.first?.lowercased() else { return .unknown(nearest: nil) }

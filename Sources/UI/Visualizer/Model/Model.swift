@@ -89,7 +89,7 @@ package struct Model: Sendable {
         input.hasReceivedKey = old.input.hasReceivedKey
         recording = old.recording
         recording.restart(after: lines)
-        if old.runner.isRecorded { runner.beginRecord() }
+        if old.recordsNewClusters { runner.beginRecord() }
         var notice = l10n.say("notice.newCluster", count: setup.nodeCount)
         if old.lessonState.tour != nil { notice += "; " + l10n.say("tour.theTourIsOver") }
         let rules = setup.options.rules

@@ -137,12 +137,16 @@ struct AttachReporter {
         let attachment = layer.run.attachment
         let traced = options.source ? SourceRecorder(on: attachment.tracer.adapter) : nil
         let text = AttachRecording.text(
-            of: schedule, on: attachment.adapter, ignoring: rules, source: traced, l10n)
+            of: schedule, on: attachment.adapter, ignoring: rules, narration: layer.run.narration,
+            source: traced, l10n)
         for note in traced.map({ $0.notes(l10n) + attachment.tracer.omissions(l10n) }) ?? [] {
             printError(note)
         }
         guard let text else { throw reportError(say("cli.attach.tooLongToSave")) }
         try save(text, to: file, note: say("cli.attach.saved", ["file": file]))
+        if let count = script?.recording?.otherCaptionCount, count > 0 {
+            printError(say("cli.attach.otherBranches", count: count))
+        }
     }
 
     /// Lets the user choose among several failures, or else offers the run that is worth keeping.
@@ -174,7 +178,7 @@ struct AttachReporter {
     }
 
     private func save(_ text: String, to file: String, note: String) throws {
-        try TextFile.replace(file, with: text)
+        try OutputFile.create(file, with: text)
         if !options.json { printOut("\n" + note) }
     }
 }

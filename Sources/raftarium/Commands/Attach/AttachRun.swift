@@ -21,6 +21,8 @@ struct AttachRun {
     var report: AttachReport
     /// The run that is worth saving or opening: the failure, the replayed script, or a warning.
     private(set) var schedule: Schedule?
+    /// The title, marks and captions of the replayed script.
+    private(set) var narration: [ScheduledNarration] = []
 
     let attachment: Attachment
     private let ignoredRules: Set<String>
@@ -170,5 +172,6 @@ struct AttachRun {
         show(formatter.conclusion)
         for warning in cluster.warnings { add(warning: describe(warning)) }
         self.schedule = schedule
+        narration = result.narration
     }
 }

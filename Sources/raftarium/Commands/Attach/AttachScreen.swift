@@ -39,7 +39,7 @@ struct AttachScreen {
             throw reportError(error.message)
         }
         try model.offerLibrary()
-        try appearance.show(model, recorder: Recorder(folder: StateFolder()))
+        try appearance.show(model)
     }
 
     private func build() throws(AttachedCode.BuildFailure) -> AttachedCode {

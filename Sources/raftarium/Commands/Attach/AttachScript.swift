@@ -31,7 +31,8 @@ struct AttachScript {
         guard let walkthrough = try? ScriptSource(name: name, text: bytes).run() else {
             throw ExitCode(2)
         }
-        do { return try AttachRecording(walkthrough.runner.history) } catch {
+        let runner: SessionRunner = walkthrough.runner
+        do { return try AttachRecording(runner.history, narration: runner.narration) } catch {
             switch error {
             case .notAttached: throw reportError(say("cli.attach.notAttached", ["file": name]))
             case .invalidCommand(let step):
@@ -46,7 +47,7 @@ struct AttachScript {
     )
         throws -> CommandFile.Result
     {
-        try (recording.map { CommandFile($0.schedule) } ?? commands(defaultSetup: setup))
+        try (recording.map { CommandFile($0) } ?? commands(defaultSetup: setup))
             .resolve(on: adapter, ignoring: rules, l10n)
     }
 

@@ -50,7 +50,7 @@ extension ExplainCommand {
                 printOut("\n" + IncidentText.text(of: table, columns: columns))
             }
             if open, let model = IncidentScreen(report).clusterModel {
-                return try appearance.show(model, recorder: nil)
+                return try appearance.show(model)
             }
             guard mayOpen, html == nil else { return }
             printOut("\n" + say("incident.offer"))

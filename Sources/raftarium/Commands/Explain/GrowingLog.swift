@@ -37,6 +37,7 @@ final class GrowingLog {
         while true {
             tailer.waitBudget = LogTailer.waitBudget
             readAvailable()
+            if file.problem != nil { try file.reportProblem() }
             guard !tailer.isAtEnd, window?.canBeShown != true, systemLogs?.hasRead != true else {
                 break
             }

@@ -58,9 +58,9 @@ final class IncidentSession: IncidentHost {
         return say(isSaved ? "incident.screen.saved" : "incident.screen.unsaved", ["file": file])
     }
 
-    func open(_ model: Model, isRecorded: Bool, on terminal: inout CursesTerminal) {
-        let isKept: Bool = isRecorded && appearance.keepsRecordings
-        let recorder = isKept ? Recorder(folder: StateFolder()) : nil
+    func open(_ model: Model, on terminal: inout CursesTerminal) {
+        let recorder = Recorder(folder: StateFolder())
+        recorder.writesToDisk = appearance.keepsRecordings
         var model = model
         model.setCatalog(l10n.catalog)
         appearance.prepare(&model, showsStats: false)
@@ -72,12 +72,12 @@ final class IncidentSession: IncidentHost {
         var app = App(
             model: model, terminal: terminal, clock: realMicroseconds,
             write: {
-                recorder?.append($0)
-                return recorder?.writeError
+                recorder.append($0)
+                return recorder.writeError
             })
+        app.didRecord = { recorder.serve(&$0) }
         app.run()
         terminal = app.terminal
-        guard let recorder else { return }
         recorder.close()
         warnings += recorder.renameNotices + [recorder.exitWarning].compactMap(\.self)
     }

@@ -40,7 +40,7 @@ struct ObservedScreen {
         var model = Model(walkthrough: try makeWalkthrough(window, hasCaption: false))
         model.begin(watching: window.presenter.markName)
         if let notice = window.presenter.notice { model.showNotice(notice) }
-        try appearance.show(model, recorder: nil)
+        try appearance.show(model)
     }
 
     /// Opens a run that is still in progress, and shows new log lines as they are written.
@@ -50,7 +50,7 @@ struct ObservedScreen {
         var model = Model(walkthrough: walkthrough)
         model.begin(watching: window.presenter.markName)
         model.showNotice((window.presenter.notice.map { $0 + " " } ?? "") + say("explain.goesOn"))
-        try appearance.show(model, recorder: nil, arrivals: log.poll)
+        try appearance.show(model, arrivals: log.poll)
     }
 
     func write(to file: String) throws {

@@ -63,6 +63,9 @@ struct ExportCommand: ParsableCommand, ValidatedCommand {
     @Option(help: .say("cli.export.frame"))
     var frame: String?
 
+    @Option(help: .say("cli.export.recording"))
+    var recording: String?
+
     @Flag(help: .say("cli.export.ladder"))
     var ladder = false
 
@@ -155,6 +158,7 @@ struct ExportCommand: ParsableCommand, ValidatedCommand {
         {
             throw ValidationError(say("cli.export.isText", ["file": file]))
         }
+        try reject(say("cli.export.wholeRecording"), if: recording != nil && choosesPart)
         let hasFigure: Bool = svg != nil || png != nil || markdown != nil
         try reject(say("cli.export.hallAlone"), if: hall && film == nil)
         try reject(
@@ -174,8 +178,11 @@ struct ExportCommand: ParsableCommand, ValidatedCommand {
         try reject(say("cli.export.badColor"), if: ColorDepth(name: color) == nil)
     }
 
+    private var choosesPart: Bool {
+        [from, to, branch, compare].contains { $0 != nil } || rules != nil
+    }
+
     private func validate(site folder: String) throws {
-        let choosesPart = [from, to, branch, compare].contains { $0 != nil } || rules != nil
         let choosesFigures: Bool = ladder || figures != nil
         try reject(
             say("cli.export.siteAlone"), if: !outputs.isEmpty || choosesPart || choosesFigures)
@@ -201,6 +208,7 @@ struct ExportCommand: ParsableCommand, ValidatedCommand {
             (.cast, cast), (.vtt, vtt), (ExportFormat(film: film ?? ""), film), (.svg, svg),
             (.html, html), (.live, live),
             (.text, text), (.ndjson, ndjson), (.frame, frame), (.png, png), (.markdown, markdown),
+            (.recording, recording),
         ]
         return all.compactMap { kind, target in target.map { (kind, $0) } }
     }
@@ -219,6 +227,18 @@ struct ExportCommand: ParsableCommand, ValidatedCommand {
         if let file, ScriptSource.path(of: file) != file {
             printError(say("cli.export.takesLast", ["file": source.name]))
         }
+        // A copy needs no replay, so it succeeds even if another export would fail.
+        if let recording {
+            let text = String(decoding: source.text, as: UTF8.self)
+            try save(.text(text), to: recording, as: .recording, progress)
+        }
+        guard outputs.contains(where: { $0.kind != .recording }) else { return }
+        try replayAndExport(source, theme, progress)
+    }
+
+    private func replayAndExport(
+        _ source: ScriptSource, _ theme: Theme?, _ progress: ExportProgress
+    ) throws {
         let walkthrough: Walkthrough
         do {
             walkthrough = try progress.showing(source.name) { () throws(Walkthrough.Failure) in
@@ -250,7 +270,7 @@ struct ExportCommand: ParsableCommand, ValidatedCommand {
             let look: FigureLook = try figureLook(of: article.script, article.span, progress)
             let figuresTheme: Theme? =
                 look.theme == self.theme ? theme : try self.theme(named: look.theme)
-            for (kind, target) in outputs {
+            for (kind, target) in outputs where kind != .recording {
                 let (script, span) = kind.traits.kind == .article ? article : (script, span)
                 let product: Product = progress.showing(target == "-" ? source.name : target) {
                     make(
@@ -396,9 +416,9 @@ struct ExportCommand: ParsableCommand, ValidatedCommand {
 
     /// An export needs no other setting, so it reports no problems with the configuration.
     private var configuredPicture: PictureKind? {
-        let file: URL = ConfigFolder().file
-        return TextEncoding.settings(in: file).flatMap {
-            Config.read($0, file: file.path).0.picture
+        let file: String = ConfigFolder().file.path
+        return (try? ScriptFile.settings(in: file)).flatMap {
+            Config.read($0, file: file).0.picture
         }
     }
 
@@ -480,6 +500,7 @@ struct ExportCommand: ParsableCommand, ValidatedCommand {
                     script, span: span, name: name, dark: .builtIn("default-dark"),
                     light: .builtIn("default-light"), chosen: chosen,
                     live: kind == .live ? page : nil))
+        case .recording: preconditionFailure("a recording is copied before the script runs")
         case .text: return .text(Transcript.text(script, span: span))
         case .ndjson: return .text(Transcript.json(script, span: span))
         case .frame:

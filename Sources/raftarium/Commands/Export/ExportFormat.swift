@@ -2,7 +2,7 @@ import Platform
 
 /// What an output of `raftarium export` is. `traits` is the one place that describes each.
 enum ExportFormat: CaseIterable {
-    case cast, vtt, film, gif, mp4, svg, png, html, live, text, ndjson, frame, markdown
+    case cast, vtt, film, gif, mp4, svg, png, html, live, text, ndjson, frame, markdown, recording
 
     struct Traits {
         /// The option that asks for it.
@@ -51,6 +51,7 @@ enum ExportFormat: CaseIterable {
         case .ndjson: Traits(option: "--ndjson", suffix: "ndjson", kind: .transcript)
         case .frame: Traits(option: "--frame", kind: .still)
         case .markdown: Traits(option: "--markdown", suffix: "md", kind: .article)
+        case .recording: Traits(option: "--recording", suffix: "raft", file: .recording)
         }
     }
 

@@ -32,7 +32,7 @@ struct ForecastOptions: ParsableArguments {
             throw reportError(say("forecast.lesson.none"), status: 1)
         }
         if lesson == "-" { return printScript(text) }
-        try TextFile.replace(lesson, with: text)
+        try OutputFile.create(lesson, with: text)
         printError(say("cli.try.saved", ["file": lesson]))
     }
 }

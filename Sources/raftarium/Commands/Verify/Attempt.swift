@@ -24,11 +24,9 @@ struct Attempt {
     }
 
     /// Each begins with a semicolon.
-    var remarks: String {
-        let bug: String? = hasInjectedBug ? say("cli.grade.withBug") : nil
-        let violation: String? = violated.map {
-            say("cli.grade.violates", ["invariant": l10n.name($0)])
-        }
-        return [bug, violation].compactMap { $0.map { "; " + $0 } }.joined()
+    func remarks(besides objection: GoalReport.Objection?) -> String {
+        let fouls: [Foul?] = [hasInjectedBug ? .injectedBug : nil, violated.map(Foul.violation)]
+        return fouls.compactMap(\.self).filter { objection != .foul($0) }
+            .map { "; " + l10n.reason($0) }.joined()
     }
 }

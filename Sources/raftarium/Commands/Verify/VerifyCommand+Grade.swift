@@ -72,7 +72,8 @@ extension VerifyCommand {
             var row = Row(
                 file: source.name, note: task.map { "\"\($0)\"" } ?? "\(report.goal)\(within)")
             guard let reached = report.reached else {
-                row.note = reason(for: report.objection, attempt, goal: row.note) + attempt.remarks
+                row.note = reason(for: report.objection, attempt, goal: row.note)
+                row.note += attempt.remarks(besides: report.objection)
                 return row
             }
             row.isReached = true
@@ -82,7 +83,7 @@ extension VerifyCommand {
             if reached.branch != History.firstName {
                 row.note = say("cli.grade.onBranch", ["goal": row.note, "branch": reached.branch])
             }
-            row.note += attempt.remarks
+            row.note += attempt.remarks(besides: nil)
             return row
         }
     }
@@ -95,6 +96,7 @@ extension VerifyCommand {
         case nil: say("cli.grade.never", ["goal": goal])
         case .late(let time): say("cli.grade.late", ["goal": goal, "time": "\(time)"])
         case .forbidden(let name): say("cli.grade.forbidden", ["goal": goal, "command": name])
+        case .foul(let foul): say("cli.grade.foul", ["goal": goal, "reason": l10n.reason(foul)])
         }
     }
 }
