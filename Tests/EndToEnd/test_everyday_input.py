@@ -4,10 +4,12 @@ Each must be read as intended, or be rejected with a one-line error.
 """
 
 import gzip
+import json
 import subprocess
+from pathlib import Path
 
 import pytest
-from support import recordings, require, write
+from support import ROOT, recordings, require, write
 
 # Text that identifies the program's messages.
 RUN_SUMMARY = "steps"
@@ -218,7 +220,28 @@ def test_rotated_logs_are_read_oldest_first(program, folder):
         write(folder / "parts.log.1", "".join(LOG_LINES[1:3])),
         write(folder / "parts.log.2.gz", gzip.compress(LOG_LINES[0].encode())),
     ]
-    assert FINDING_IN_LINE_4 in program.run("explain", *parts).output
+    verdict = json.loads(program.run("explain", "--json", *parts).stdout.splitlines()[0])
+    assert verdict["verdict"] == "broken"
+    assert (verdict["file"], verdict["line"]) == (str(parts[0]), 1)
+
+
+def test_an_incident_cites_the_part_of_a_rotated_log_that_has_the_line(program, folder):
+    whole = ROOT / "Tests/IncidentsTests/Logs/etcd-life/s1.log"
+    lines = whole.read_bytes().splitlines(keepends=True)
+
+    def cited(*files):
+        story = json.loads(program.output("explain", "--json", *files))["incidents"][0]["story"]
+        return [(Path(event["file"]).name, event["line"]) for event in story if event["line"]]
+
+    numbers = [number for _, number in cited(whole)]
+    split = min(numbers)
+    assert split < max(numbers)
+    older = write(folder / "etcd.log.1", b"".join(lines[:split]))
+    newer = write(folder / "etcd.log", b"".join(lines[split:]))
+    assert cited(older, newer) == [
+        ("etcd.log.1", number) if number <= split else ("etcd.log", number - split)
+        for number in numbers
+    ]
 
 
 def test_the_grading_table_aligns_file_names_with_wide_characters(program, folder):

@@ -13,6 +13,8 @@ final class LogFile {
     var progress: ReadingProgress?
     /// Called repeatedly while there is nothing to read, with the microseconds just waited.
     var whileWaiting: ((Int) -> Void)?
+    /// The lines read so far. They are counted only in the older parts of a rotated log.
+    var lineCount = 0
     /// Whether nothing has been read yet.
     private var isNew = true
     /// The error that stopped reading early.

@@ -1,3 +1,4 @@
+import Incidents
 import LogChecker
 import Platform
 
@@ -11,8 +12,8 @@ struct LogFiles {
 
         var count: Int { logs.count }
 
-        /// Maps line numbers of the merged log to files and lines by reading the files again.
-        func origins(of lines: Set<Int>) throws -> [Int: (file: String, line: Int)] {
+        /// Maps line numbers of the merged log to logs and lines by reading the files again.
+        fileprivate func origins(of lines: Set<Int>) throws -> [Int: (file: String, line: Int)] {
             // Standard input cannot be read twice.
             guard !lines.isEmpty, !logs.joined().contains("-") else { return [:] }
             let open = try logs.map { try OpenLog($0) }
@@ -26,6 +27,8 @@ struct LogFiles {
     private let logs: [[String]]
     /// The groups of logs that were read together.
     private(set) var clusters: [Cluster] = []
+    /// Known once the logs have been read.
+    private(set) var rotatedParts = RotatedParts()
 
     /// Called repeatedly while a pipe has nothing to read.
     var whileWaiting: ((Int) -> Void)?
@@ -42,13 +45,26 @@ struct LogFiles {
 
     func cluster(of report: Int) -> Cluster? { clusters.first { $0.reports.contains(report) } }
 
+    /// The file and the line of each of a report's lines, if it was read from several files.
+    func origins(of report: RunReport, at index: Int) throws -> [Int: (file: String, line: Int)] {
+        var inLogs = try cluster(of: index)?.origins(of: report.lines) ?? [:]
+        let log: String = report.cause?.file ?? logs.first?.last ?? ""
+        if inLogs.isEmpty, rotatedParts.isRotated(log) {
+            for line in report.lines { inLogs[line] = (log, line) }
+        }
+        return inLogs.mapValues { log, line in
+            let location = rotatedParts.location(ofLine: line, in: log, named: log)
+            return (location.file, location.line)
+        }
+    }
+
     /// Feeds all logs to `reader`.
     mutating func read(into reader: inout LogReader) throws {
         guard logs.count <= LogFiles.maxOpenFiles else {
             for log in logs {
                 var lines = try OpenLog(log)
                 reader.read(&lines.lines, of: lines.name)
-                try lines.reportProblems()
+                try finish(lines)
             }
             return reader.finish()
         }
@@ -71,7 +87,15 @@ struct LogFiles {
         }
         reader.finish()
         progress.end()
-        for log in open { try log.reportProblems() }
+        for log in open { try finish(log) }
+    }
+
+    private mutating func finish(_ log: OpenLog) throws {
+        for file in log.files { try file.reportProblem() }
+        for part in log.files.dropLast() {
+            let suffix = String(part.name.dropFirst(log.name.count))
+            rotatedParts.append(suffix: suffix, lineCount: part.lineCount, to: log.name)
+        }
     }
 
     private mutating func readTogether(
@@ -103,15 +127,14 @@ private struct OpenLog {
         lines = LogLineSplitter {
             while index < files.count {
                 let chunk = files[index].read()
+                if index < files.count - 1 {
+                    files[index].lineCount += chunk.count { $0 == UInt8(ascii: "\n") }
+                }
                 if !chunk.isEmpty { return chunk }
                 index += 1
             }
             return []
         }
-    }
-
-    func reportProblems() throws {
-        for file in files { try file.reportProblem() }
     }
 }
 

@@ -1,15 +1,17 @@
 /// The names under which members and files are shown.
 struct DisplayNames {
     private var members: [String: String] = [:]
-    let files: [String: String]
+    private let files: [String: String]
+    private let rotatedParts: RotatedParts
     /// In anonymous output, the real name for each replacement.
     private(set) var real: [String: String] = [:]
 
     init(
         _ own: [String: [TimedLogRecord]], others: Set<String>, directory: MemberDirectory,
-        files: [String: String], isAnonymous: Bool
+        files: [String: String], rotatedParts: RotatedParts, isAnonymous: Bool
     ) {
         self.files = files
+        self.rotatedParts = rotatedParts
         let ids = others.union(own.keys).sorted()
         let candidates = ids.map { id -> [String] in
             let source = own[id]?.first?.source
@@ -35,6 +37,10 @@ struct DisplayNames {
     }
 
     func name(of id: String) -> String { members[id] ?? "?" }
+
+    func location(ofLine line: Int, in log: String) -> Incident.Location {
+        rotatedParts.location(ofLine: line, in: log, named: files[log] ?? "")
+    }
 
     /// `/var/log/s1.log` is the log of s1, and so is `s1/etcd.log`.
     static func stem(of file: String) -> String {

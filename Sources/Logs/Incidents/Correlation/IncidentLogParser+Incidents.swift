@@ -20,7 +20,7 @@ extension IncidentLogParser {
             let whole = IncidentBuilder(records, product: product) { own, others in
                 DisplayNames(
                     own, others: others, directory: directory, files: files,
-                    isAnonymous: isAnonymous)
+                    rotatedParts: rotatedParts, isAnonymous: isAnonymous)
             }
             var incident = whole.incident
             (incident.group, incident.utcOffset) = (group, utcOffset ?? 0)
@@ -66,7 +66,8 @@ extension IncidentLogParser {
         var all: [Int: Occurrences] = [:]
         for (path, name) in fileNames(isAnonymous: isAnonymous).sorted(by: <) {
             for (message, met) in files[path]?.occurrences ?? [:] {
-                let location = Incident.Location(file: name, line: met.location.line)
+                let location = rotatedParts.location(
+                    ofLine: met.location.line, in: path, named: name)
                 all[message, default: Occurrences(count: 0, location: location)].count += met.count
             }
         }
@@ -81,7 +82,7 @@ extension IncidentLogParser {
     /// The lines that hold several records. All but one of those would be missed.
     package var multiRecordLines: [Incident.Location] {
         files.sorted { $0.key < $1.key }.compactMap { name, file in
-            file.multiRecordLine.map { Incident.Location(file: name, line: $0) }
+            file.multiRecordLine.map { rotatedParts.location(ofLine: $0, in: name, named: name) }
         }
     }
 

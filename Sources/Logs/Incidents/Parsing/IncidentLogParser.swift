@@ -67,6 +67,7 @@ package final class IncidentLogParser {
 
     /// Checking invariants takes a lot of memory per group, and a store may have 100,000 groups.
     package static let maxCheckedGroups = 200
+    package var rotatedParts = RotatedParts()
     /// Only this many bytes at the start of a line are searched for known phrases.
     private static let searchLimit = 640
 

@@ -207,7 +207,7 @@ final class IncidentBuilder {
     func logCount(at time: Double) -> Int { byWriter.keys.count { hasLog($0, at: time) } }
 
     func location(of record: TimedLogRecord) -> Incident.Location {
-        Incident.Location(file: names.files[record.source.file] ?? "", line: record.line)
+        names.location(ofLine: record.line, in: record.source.file)
     }
 
     func event(

@@ -144,6 +144,7 @@ struct AttachReporter {
         }
         guard let text else { throw reportError(say("cli.attach.tooLongToSave")) }
         try save(text, to: file, note: say("cli.attach.saved", ["file": file]))
+        if options.source { printError(say("cli.attach.hasSource")) }
         if let count = script?.recording?.otherCaptionCount, count > 0 {
             printError(say("cli.attach.otherBranches", count: count))
         }

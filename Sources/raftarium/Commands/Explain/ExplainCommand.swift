@@ -93,6 +93,7 @@ struct ExplainCommand: ParsableCommand, ValidatedCommand {
                 logs.whileWaiting = LiveIncidentPrinter(systemLogs).update
             }
             try logs.read(into: &reader)
+            systemLogs.parser.rotatedParts = logs.rotatedParts
         }
         if systemLogs.hasRead, !summary {
             return try explain(systemLogs, checkedBy: reader, mayOpen: mayOpen)
@@ -148,14 +149,12 @@ struct ExplainCommand: ParsableCommand, ValidatedCommand {
         try ObservedScreen(reader.window, appearance).show()
     }
 
-    /// The report at `index`, with each line traced to its file if several files were merged.
+    /// The report at `index`, with each line traced to its file if there are several.
     private func located(
         _ reports: [RunReport], _ index: Int, in logs: LogFiles
     ) throws -> RunReport {
         var report = reports[index]
-        if let cluster = logs.cluster(of: index) {
-            report.origins = try cluster.origins(of: report.lines)
-        }
+        report.origins = try logs.origins(of: report, at: index)
         return report
     }
 
