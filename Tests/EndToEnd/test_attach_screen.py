@@ -90,6 +90,15 @@ def test_enter_opens_a_failure_of_the_fuzzer(program, folder):
         pane.until("^exit=1")
 
 
+def test_an_unrecorded_session_is_saved_from_memory(program, folder):
+    arguments = attach(program, write(folder / "raft.py", FAULTY))[1:]
+    lines = [*DOUBLE_VOTE, 'say "Two votes."', f"export {folder}/copy.raft"]
+    program.output(*arguments, "--linear", "--no-record", input="\n".join(lines))
+    saving = ["--replay", folder / "copy.raft", "--save", folder / "again.raft"]
+    assert program.run(*arguments, *saving).code == 1
+    assert "Two votes." in program.output("run", folder / "again.raft")
+
+
 def test_linear_mode(program, folder):
     arguments = attach(program, write(folder / "raft.py", FAULTY))[1:]
     output = program.output(*arguments, "--linear", input="\n".join([*DOUBLE_VOTE, "why"]))

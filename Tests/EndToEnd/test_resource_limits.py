@@ -89,6 +89,8 @@ def test_ui_reports_a_recording_that_cannot_grow_and_keeps_running(program, fold
                 break
         assert RECORDING_STOPPED in process.output
         process.send("q")
+        process.until(b"FILE.raft to save")
+        process.send("q")
         assert process.wait(20) == 0
 
 
