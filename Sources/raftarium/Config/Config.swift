@@ -83,7 +83,12 @@ private struct ConfigReader {
             }
             if let keys = keys(value, of: name) { config.keys[action] = keys }
         }
-        for clash in KeyMap(config.keys).clashes {
+        // A configuration that is older than these actions may already use their default keys.
+        let yielding: Set<Action> = [
+            .whatIf, .remove, .edit, .insert, .source, .breakpoint, .editor, .hints,
+        ]
+        for clash in KeyMap(config.keys).clashes
+        where config.keys[clash.loser] != nil || !yielding.contains(clash.loser) {
             let (winner, loser) = (clash.winner.configName, clash.loser.configName)
             report(
                 "keys.\(config.keys[clash.loser] == nil ? winner : loser)",

@@ -112,6 +112,13 @@ struct ConfigTests {
         #expect(Config.read(text, file: "c.toml").problems.map(\.description) == [message])
     }
 
+    @Test("the default key of a newer action gives way", arguments: ["del", "ins", "ctrl-e"])
+    func yieldingKey(key: String) {
+        let (config, problems) = Config.read("[keys]\nzoom = \"\(key)\"", file: "c.toml")
+        #expect(problems == [])
+        #expect(KeyMap(config.keys).clashes.map(\.winner) == [.zoom])
+    }
+
     @Test("an unreadable line is reported, and the settings around it apply")
     func unreadableLine() {
         let text = "mouse = false\ntheme =\u{A0}\"mono\"\nlayout = \"hall\"\n"
