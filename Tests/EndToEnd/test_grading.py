@@ -109,6 +109,7 @@ BUG = "break any-log-wins"
         (TASK, f"{BUG}; mend any-log-wins; heal; run 200ms; campaign n3; run 100ms", "a bug"),
         ("goal n2.commit == 0", "crash n2; wipe n2; restart n2", "a disk was wiped"),
         (f"{BUG}; {TASK}", STALE_WIN, None),
+        (f"{BUG}; mend any-log-wins; {TASK}", f"{BUG}; {STALE_WIN}", "a bug was injected"),
         ("goal violation", f"{BUG}; {STALE_WIN}", None),
     ],
 )
@@ -122,3 +123,12 @@ def test_breaking_raft_solves_only_an_exercise_that_calls_for_it(
         result = program.run("verify", *options, file)
         assert result.code == (1 if reason else 0), result
         assert reason is None or f"does not count, because {reason}" in result.stdout
+
+
+@pytest.mark.parametrize(("named", "code"), [("engine=12", 1), ("", 0)])
+def test_a_student_cannot_choose_the_engine_unnoticed(program, tmp_path, named, code):
+    text = "raftarium 2\ncluster nodes=3 seed=3 rules=tinykv {}\ngoal leader == n3\n"
+    task = write(tmp_path / "task.raft", text.format(named))
+    file = write(tmp_path / "a.raft", text.format("engine=11") + "campaign n3\nrun 100ms\n")
+    result = program.run("verify", "--exercise", task, file)
+    assert result.code == code and "engine 11" in result.stdout, result

@@ -48,6 +48,11 @@ def test_a_written_script_on_an_earlier_engine_is_not_called_a_recording(program
     script = write(folder / "script.raft", SCRIPT.replace("nodes=3", "nodes=3 rules=tinykv"))
     output = program.output("run", script)
     assert "runs on engine 10" in output and "recorded" not in output
+
+
+@pytest.mark.parametrize("options", ["", "rules=tinykv", "rules=tinykv engine=10", "engine=3"])
+def test_the_option_means_the_current_rules(program, folder, options):
+    script = write(folder / "script.raft", SCRIPT.replace("nodes=3", f"nodes=3 {options}"))
     assert "runs on engine" not in program.output("run", script, "--rules", "tinykv")
 
 

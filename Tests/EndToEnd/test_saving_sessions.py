@@ -52,7 +52,7 @@ def test_quitting_warns_once_if_work_would_be_lost(
     program: Program, broken_state: Path, lines: str, count: int
 ) -> None:
     output = session(program, broken_state, lines + "quit\nquit\nnodes\n").stdout
-    assert output.count(WARNING) == count
+    assert output.count(WARNING) == count and output.count("Done: exiting") == 1
     assert output.count("> quit") == count + 1 and "> nodes" not in output
 
 
@@ -75,6 +75,19 @@ def test_the_first_q_warns_and_the_session_is_saved_elsewhere(
     assert "Worth keeping." in program.output("run", folder / "copy.raft")
 
 
+@pytest.mark.screen
+def test_ctrl_d_in_linear_mode_warns_too(program: Program, broken_state: Path) -> None:
+    with Pane(80, 24, broken_state) as pane:
+        pane.enter(quoted(program, "--linear"))
+        pane.until("Now:")
+        pane.enter("crash n1")
+        pane.until("n1 crashes")
+        pane.press("C-d")
+        pane.until(WARNING)
+        pane.enter("say")
+        pane.until(rf"(?s){WARNING}.*Now:")
+
+
 def test_last_is_the_latest_session_wherever_it_is(program: Program, folder: Path) -> None:
     def last() -> Result:
         return program.run("run", "last", XDG_STATE_HOME=folder)
@@ -86,12 +99,14 @@ def test_last_is_the_latest_session_wherever_it_is(program: Program, folder: Pat
     (folder / "class.raft").unlink()
     gone = last()
     assert gone.code == 2 and "class.raft, has been moved or deleted" in gone.stderr
+    session(program, folder, 'say "Earlier."\n', "--record", folder / "earlier.raft")
     session(program, folder, 'say "Newest."\n')
+    session(program, folder, "", "resume", folder / "earlier.raft")
     assert "Newest." in last().stdout
 
 
 def test_a_utf16_recording_continues_in_a_utf8_copy(program: Program, folder: Path) -> None:
-    wide = 'raftarium 1\ncluster nodes=3\nsay "城"\n'.encode("utf-16")
+    wide = 'raftarium 1\ncluster nodes=3 engine=11\nsay "城"\n'.encode("utf-16")
     file = write(folder / "wide.raft", wide)
     result = session(program, folder / "state", 'say "More."\n', "resume", file)
     assert "UTF-8 copy" in result.stdout and file.read_bytes() == wide

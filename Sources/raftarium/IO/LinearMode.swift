@@ -41,28 +41,38 @@ struct LinearLoop {
         while !app.isOver {
             if app.isPlaying { play() }
             guard let bytes = input.next() else {
+                // On a terminal, the end of input is only ctrl-d.
+                if isLive, postponesQuit() { continue }
                 emit(app.endInput())
                 break
             }
             let line = String(decoding: bytes, as: UTF8.self)
             if !isLive { printOut("> \(line)") }
             // On a terminal, ctrl-c stops the line that is running, and not the program.
-            emit(Interruption.catching(isLive ? [SIGINT] : []) { app.answer(line) })
-            serve()
+            let answer = Interruption.catching(isLive ? [SIGINT] : []) { app.answer(line) }
+            if app.isOver, postponesQuit() { continue }
+            emit(answer)
+            export()
             if app.takeSuspension(), isLive { CursesTerminal.stopJob() }
         }
     }
 
-    /// Does what needs the whole recording: an export, or quitting.
-    private mutating func serve() {
+    /// Runs the export that the last line has asked for, if any.
+    private mutating func export() {
         let result: [String] = app.export { [isLive, recorder] arguments in
             let export = SessionExport(recorder: recorder, arguments: arguments)
             return isLive ? export.run() : export.runUntrusted()
         }
         emit(result)
-        if app.isOver, let warning = recorder.takeLossWarning() {
-            emit(app.postponeQuit(warning: warning))
-        }
+    }
+
+    /// Warns once if quitting would lose work.
+    private mutating func postponesQuit() -> Bool {
+        // The recorder can judge only the lines that it has.
+        emit([])
+        guard let warning = recorder.takeLossWarning() else { return false }
+        emit(app.postponeQuit(warning: warning))
+        return true
     }
 
     /// Lets real time pass until a line is typed or something stops it.

@@ -16,6 +16,8 @@ final class Recorder {
     private var recording = 0
     /// Whether this process has started a recording. True from the start when it continues one.
     private var hasBegun = false
+    /// Whether this session has added anything. One that was only resumed is not the latest.
+    private var hasNewLines = false
     /// Whether anything has been written to disk.
     private(set) var hasWritten = false
     /// If false, the recordings exist only in memory, for `:export`.
@@ -152,6 +154,7 @@ final class Recorder {
             if isFirst { file.append(Recorder.signature.utf8) }
         }
         flush()
+        hasNewLines = hasNewLines || !lines.isEmpty
         if !lines.isEmpty, let completeFile { folder.noteWork(in: completeFile) }
     }
 
@@ -160,7 +163,7 @@ final class Recorder {
         flush()
         for old in suspended.values { trackRename(old) { $0.close() } }
         trackRename(file) { $0.close() }
-        if let completeFile { folder.noteWork(in: completeFile) }
+        if hasNewLines, let completeFile { folder.noteWork(in: completeFile) }
     }
 
     /// Runs `body` on a file, and adds a notice if the recording moved to another name.

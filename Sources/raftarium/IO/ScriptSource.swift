@@ -136,8 +136,8 @@ struct ScriptSource {
 
     /// Whether it stays on its engine, in this release and the next, if a recorder appends to it.
     var hasFixedEngine: Bool {
-        guard let plan = session.plan, plan.options.engine != nil else { return false }
-        return !plan.isEngineInferred || isRecording || session.isRecorded
+        guard session.plan?.isEngineInferred == true else { return session.namedEngine != nil }
+        return isRecording || session.isRecorded
     }
 
     /// The same script on another engine.
@@ -147,7 +147,7 @@ struct ScriptSource {
         return source
     }
 
-    /// The same script under the rule set that `--rules` names, if any.
+    /// The same script under the current version of the rule set that `--rules` names, if any.
     /// - Throws: `ExitCode(2)` for a recording, or if the script's options do not allow the rules.
     func running(under rules: RuleSet?) throws -> ScriptSource {
         guard let rules else { return self }
@@ -160,6 +160,7 @@ struct ScriptSource {
                 let own = plan.options.rules.rawValue
                 throw reportError(say("cli.file.hasRules", ["file": name, "rules": own]))
             }
+            plan.run(on: .newest)
             do { try plan.adopt(rules) } catch {
                 throw reportError("\(name):\(line.number): \(ErrorFormatter(l10n).message(error))")
             }

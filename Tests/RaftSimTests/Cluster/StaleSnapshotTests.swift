@@ -6,7 +6,7 @@ import Testing
 @Suite("A snapshot that its receiver doesn't need")
 struct StaleSnapshotTests {
     /// n2 leads, and sends a snapshot of four data chunks to n1, which has all of its entries.
-    private func events(_ options: String, before: String = "") throws -> [Event.Kind] {
+    private func history(_ options: String, before: String = "") throws -> History {
         let puts = ["a", "b", "c"].map { "propose leader put \($0) @1KiB\n" }.joined()
         let text = """
             raftarium 2
@@ -21,8 +21,11 @@ struct StaleSnapshotTests {
             run 300ms
             expect agree
             """
-        let history = try #require(try Walkthrough(script: text).runner.history)
-        return history.events.filter { $0.node == NodeID(1) }.map(\.kind)
+        return try #require(try Walkthrough(script: text).runner.history)
+    }
+
+    private func events(_ options: String, before: String = "") throws -> [Event.Kind] {
+        try history(options, before: before).events.filter { $0.node == NodeID(1) }.map(\.kind)
     }
 
     /// How many chunks had arrived when Raft ignored the snapshot.
@@ -43,6 +46,12 @@ struct StaleSnapshotTests {
         let events = try events("rules=tinykv", before: before)
         #expect(try chunksBeforeVerdict(events) == 5)
         #expect(!events.contains { if case .transfer(.chunkRefused) = $0 { true } else { false } })
+    }
+
+    @Test("a node that collects no files doesn't keep it")
+    func volatile() throws {
+        let world = try history("rules=tinykv machine=volatile").world
+        #expect(world.nodes[0].peer.disk.files.isEmpty)
     }
 
     @Test(

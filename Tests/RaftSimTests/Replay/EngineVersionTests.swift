@@ -82,19 +82,6 @@ struct EngineVersionTests {
         #expect(try EngineVersionTests.engine(of: text) == .first)
     }
 
-    @Test(
-        "choosing a rule set means today's rules, unless the script names an engine for them",
-        arguments: [
-            ("", Engine.newest), ("rules=tinykv", .newest), ("rules=paper engine=9", .newest),
-            ("rules=tinykv engine=10", .tenth),
-        ])
-    func adopted(options: String, engine: Engine) throws {
-        var plan = try #require(try Session(script: "raftarium 1\ncluster nodes=3 \(options)").plan)
-        try plan.adopt(.tinykv)
-        #expect(plan.options.actualEngine == engine)
-        #expect(plan.options.forward == !engine.followsTinyKVLoop)
-    }
-
     @Test("tidy writes the current format, and names the engine that keeps the course")
     func tidy() throws {
         let text = "raftarium 1\ncluster nodes=3 seed=5 rules=tinykv\nrun 1s\n"

@@ -67,10 +67,8 @@ public struct ClusterPlan: Hashable, Sendable {
             || OptionRow.table.contains { $0.name == name && !$0.isDefault(in: options) }
     }
 
-    /// Changes to a rule set as it is today. The options that the line sets explicitly keep their
-    /// values, and so does an engine that it names for this very rule set.
+    /// Changes the rule set. The options that the line sets explicitly keep their values.
     package mutating func adopt(_ rules: RuleSet) throws(OptionConflict) {
-        if isEngineInferred || rules != options.rules { run(on: .newest) }
         let explicit = OptionRow.table.filter { !$0.isDefault(in: options) }.map { $0.name }
         options = try options.under(rules, keeping: namedDefaults).applying([])
         namedDefaults.formUnion(explicit)

@@ -139,6 +139,9 @@ extension Session {
     /// The engine version that runs this script.
     public var engine: Engine { plan?.options.actualEngine ?? .newest }
 
+    /// The engine that the `cluster` line names, if any.
+    package var namedEngine: Engine? { plan?.isEngineInferred == true ? nil : plan?.options.engine }
+
     /// Sets the engine in the `cluster` line.
     public mutating func run(on engine: Engine) {
         change { $0.run(on: engine) }

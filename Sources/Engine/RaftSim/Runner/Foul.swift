@@ -11,13 +11,9 @@ extension History {
     ///
     /// An exercise may call for a foul. A goal that asks for a violation allows every means, and a
     /// cluster that the exercise has already broken may violate an invariant.
-    /// - Parameters:
-    ///   - exercise: the narration with all goals of the exercise.
-    ///   - given: the inputs of the exercise's own script, if they are known.
+    /// - Parameter exercise: the narration with all goals of the exercise.
     /// - Returns: nil if the goal was reached fairly.
-    package func foul(
-        since start: Int, upTo end: Place, exercise: [Narrated], given: [Input] = []
-    ) -> Foul? {
+    package func foul(since start: Int, upTo end: Place, exercise: [Narrated]) -> Foul? {
         guard !exercise.contains(where: { $0.narration.callsForViolation }),
             let journal = branch(end.branch)?.journal
         else { return nil }
@@ -25,7 +21,7 @@ extension History {
         for (number, entry) in journal.enumerated() {
             let move = entry.step + number
             guard move < end.moves, let foul = entry.input.foul else { continue }
-            guard move < start || given.contains(entry.input) else { return foul }
+            guard move < start else { return foul }
             isBrokenByExercise = true
         }
         guard !isBrokenByExercise, let after = world(at: end),

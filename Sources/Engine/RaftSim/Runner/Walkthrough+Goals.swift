@@ -69,10 +69,9 @@ extension Walkthrough {
     private func foul(on branch: Branch, in moves: Range<Int>, setBy exercise: Walkthrough?)
         -> Foul?
     {
-        let journal = exercise?.runner.history?.branch.journal ?? []
-        return runner.history?.foul(
+        runner.history?.foul(
             since: moves.lowerBound, upTo: Place(branch: branch.id, moves: moves.upperBound),
-            exercise: (exercise ?? self).items, given: journal.map { $0.input })
+            exercise: (exercise ?? self).items)
     }
 
     /// The first command among some moves that the exercise has forbidden by then.

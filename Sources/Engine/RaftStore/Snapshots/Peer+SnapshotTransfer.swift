@@ -88,7 +88,8 @@ extension Peer {
             return missing(chunk, .unknownTransfer)
         }
         let hasFile = reusesFile(at: position)
-        let refusesAsStale = position.index <= raft.log.committed && !receivesStaleSnapshots
+        let isStale = position.index <= raft.log.committed
+        let refusesAsStale = isStale && !receivesStaleSnapshots
         guard !hasFile, !refusesAsStale else {
             // The snapshot is already here, or is not newer than the commit index. Pass its message
             // on anyway, so that the leader learns how far this log goes.
@@ -121,7 +122,8 @@ extension Peer {
             return missing(chunk, .wholeChecksum)
         }
         incoming.removeAll { $0.position == position }
-        disk.files.append(file)
+        // A node whose state is in memory collects no files, so stale ones would pile up.
+        if isDurable || !isStale { disk.files.append(file) }
         receive(.message(whole.message))
         return ChunkOutcome(reply: done(chunk), finished: position, passesMessage: true)
     }

@@ -7,7 +7,8 @@ struct BenchReport: Codable {
     var commitsWithFacts: [CommitResults] = []
     var rounds: [RoundResults] = []
     var steps = StepResults(stepsPerSecond: [], median: 0, eventsPerStep: 0)
-    /// Rates of steps without facts and checks, and of explored states; nil in older results.
+    /// Rates of steps without facts and checks, and of explored states. A stored result may lack
+    /// them.
     var bareStepsPerSecond: Double?
     var statesPerSecond: Double?
     var catchUp: CatchUpResults

@@ -22,18 +22,21 @@ extension VerifyCommand {
     /// Prints a grading table for a class, with one row for each file and goal.
     func gradeAll() throws {
         let expected = try exercise.map { try ScriptSource.load($0) }
-        // A solution made with an earlier engine is compared with the exercise on that engine.
+        // A solution made with an earlier engine is compared with the exercise on that engine,
+        // unless the exercise names a later one.
         var exercises: [Engine: Exercise] = [:]
         var rows: [Row] = []
         var hasUnreadable = false
         for file in files {
             do {
                 let source = try ScriptSource.load(file)
-                let engine = source.session.engine
+                let engine = max(source.session.engine, expected?.session.namedEngine ?? .first)
                 if let expected, exercises[engine] == nil {
                     exercises[engine] = try Exercise(expected.running(on: engine))
                 }
-                rows += grades(of: source, exercises[engine])
+                rows += grades(of: source, exercises[engine]).map {
+                    noting(engineOf: source, in: $0, exercise: expected)
+                }
             } catch {
                 hasUnreadable = true
                 rows.append(Row(file: file, note: say("cli.grade.unreadable")))
@@ -46,6 +49,18 @@ extension VerifyCommand {
         printColumns([headers] + rows.map(\.cells), rightAligned: 2..<5)
         if hasUnreadable { throw ExitCode(2) }
         if rows.contains(where: { !$0.isReached }) { throw ExitCode(1) }
+    }
+
+    /// Tells the teacher if a solution's engine may take another course than the exercise's.
+    private func noting(engineOf source: ScriptSource, in row: Row, exercise: ScriptSource?) -> Row
+    {
+        let engine: Engine = source.session.engine
+        guard let exercise, engine != exercise.session.engine,
+            engine.isOutdated(under: source.session.plan?.options.rules ?? .default)
+        else { return row }
+        var row = row
+        row.note += "; " + say("cli.verify.engine", ["engine": engine.rawValue])
+        return row
     }
 
     private func grades(of source: ScriptSource, _ expected: Exercise?) -> [Row] {
