@@ -118,7 +118,8 @@ without_progress() { sed -uE '/^\[[0-9]+\/[0-9]+\]/d'; }
 program=.build-static/release/raftarium
 
 build_release() {
-    swift build --build-system native -c release --product raftarium -debug-info-format none 2>&1 | without_progress
+    SOURCES_DIGEST=$(.ci/engine --digest) \
+        swift build --build-system native -c release --product raftarium -debug-info-format none 2>&1 | without_progress
     .ci/build --link-only
 }
 

@@ -1,65 +1,36 @@
-"""The WebAssembly engine of live pages behaves exactly like the program, for every script."""
+"""The browser engine simulates exactly like the program, and keeps its promises to a page."""
 
 import json
 import re
-import subprocess
-from pathlib import Path
 
 import pytest
-from support import ROOT, require
+from page_engine import Engine, engine_path
+from support import ROOT
 
 pytestmark = pytest.mark.cpu
 
 SCRIPTS = sorted(ROOT.glob("[ST]*/**/*.raft"))
-# Exports are slow, so only every third script gets a page, and only if it has few events.
-MAX_EVENTS_FOR_A_PAGE = 3000
+# Only every third script is opened on the screen too, and only if it has few events.
+MAX_EVENTS_FOR_A_SCREEN = 3000
 COMMANDS = ["crash leader", "isolate leader", "propose leader put x 9", "freeze leader", "heal"]
-UNRESOLVED_MESSAGE = re.compile(r"\{\w+\}|[a-z]{3}\.[a-z]{3}")
-
-
-class Engine:
-    """The page's Engine class, running in Node.js."""
-
-    def __init__(self, host, live):
-        self.host = host
-        self.send(live)
-
-    def send(self, request):
-        print(json.dumps(request), file=self.host.stdin, flush=True)
-
-    def call(self, method, *arguments):
-        self.send([method, *arguments])
-        reply = self.host.stdout.readline()
-        assert reply, "the engine has crashed"
-        return parse(reply)
-
-    def ask(self, *request):
-        return self.call("ask", *request)
-
-
-def parse(text):
-    """Parses JSON like JavaScript does, where every number is a double."""
-    return json.loads(text, parse_int=float)
-
-
-def page_data(program, *arguments, input=""):
-    page = program.output("export", *arguments, "--live", "-", input=input)
-    return json.loads(re.search(r' id="data">(.*)</script>', page)[1])
+CLUSTER = "raftarium 1\ncluster nodes=3 seed=7\n"
+OBSERVED = """raftarium 1
+cluster nodes=3 seed=1 pace=observed
+observe 1 "0.000 STAT S1 role=F term=0 vote=- log=..0 commit=0 applied=0"
+"""
+EXERCISE = CLUSTER + 'run 1s\nforbid crash\nmark task\nsay "Write."\ngoal value x == 1 on n1\n'
 
 
 @pytest.fixture(scope="module")
-def engine(program, page_engine):
-    require("node")
-    command = ["node", Path(__file__).with_name("page_engine_host.js")]
-    pipe = subprocess.PIPE
-    with subprocess.Popen(command, stdin=pipe, stdout=pipe, encoding="utf-8") as host:
-        yield Engine(host, page_data(program)["live"])
+def engine(page_engine):
+    with Engine() as engine:
+        yield engine
 
 
 def compare_events(program, engine, script):
     """Both report the same events, with their fields in the same order. Returns their number."""
     replies = program.run("run", "--json", "-", input=script).stdout.strip().split("\n")
-    expected = [event for reply in replies for event in parse(reply).get("events") or []]
+    expected = [event for reply in replies for event in json.loads(reply).get("events") or []]
     engine.ask("begin")
     actual = [
         event
@@ -72,33 +43,20 @@ def compare_events(program, engine, script):
     return len(actual)
 
 
-def compare_states(program, engine, script):
-    """The engine reaches the recorded state at every caption. Returns the number of captions."""
-    data = page_data(program, "-", input=script)
-    stops = sorted(data["live"]["digests"], key=int)
-    for stop in stops:
-        assert engine.call("follow", data, stop), f"the state differs at stop {stop}"
-        view = engine.ask("look")
-        assert not UNRESOLVED_MESSAGE.search(f"{view['headline']} {view['more']}")
-    return len(stops)
+def verify(program, recording):
+    """The program replays a recording, and so checks the digests in it."""
+    assert " check " in recording
+    program.output("verify", "-", input=recording)
 
 
-def compare_headline(program, engine, variant):
-    """After a reader's command, the program accepts the copied script and shows the same headline.
-
-    Returns False for an exercise, where the program shows the goal instead.
-    """
-    engine.ask("run", COMMANDS[variant % len(COMMANDS)])
-    for _ in range(variant % 4):
-        engine.ask("play", 6_000_000)
-    engine.ask("run", "step 1")
-    view = engine.ask("look")
-    options = "--frame - --size 200x30 --no-captions --fps 1 --speed 1x".split()
-    screen = program.output("export", "-", *options, input=engine.ask("recording")["text"])
-    if view["goals"]:
+def take_over(program, engine, script, variant):
+    """Returns False for a script that fails, on purpose, in the program too."""
+    if "problem" in engine.open("script", script, "end"):
+        assert program.run("run", "-", input=script).code != 0
         return False
-    assert view["headline"] in screen
-    assert view["more"] in screen
+    engine.enter(COMMANDS[variant % len(COMMANDS)])
+    engine.enter("run 50ms")
+    verify(program, engine.download())
     return True
 
 
@@ -114,9 +72,15 @@ def compare_headline(program, engine, variant):
 )
 def test_engine_matches_the_program(program, engine, number, file):
     script = file.read_bytes().decode()
-    if compare_events(program, engine, script) <= MAX_EVENTS_FOR_A_PAGE and number % 3 == 0:
-        compare_states(program, engine, script)
-        compare_headline(program, engine, variant=number)
+    if 0 < compare_events(program, engine, script) <= MAX_EVENTS_FOR_A_SCREEN and number % 3 == 0:
+        take_over(program, engine, script, variant=number)
+
+
+def test_comparisons_are_not_vacuous(program, engine):
+    assert len(SCRIPTS) > 100
+    script = program.output("scenarios", "--text", "an-election")
+    assert compare_events(program, engine, script) > 0
+    assert take_over(program, engine, script, variant=1)
 
 
 def test_a_recording_that_switches_the_pace_replays(program, engine):
@@ -129,25 +93,190 @@ deliver m25
 duplicate m27
 deliver m27
 deliver m28
-say "The reply has arrived twice."
-wait
-set pace=auto
-run 50ms
-say "The rest arrive by themselves."
-wait
 """
-    assert compare_events(program, engine, script) > 0
-    data = page_data(program, "-", input=script)
-    headlines = []
-    for stop in sorted(data["live"]["digests"], key=int):
-        assert engine.call("follow", data, stop), f"the state differs at stop {stop}"
-        headlines.append(engine.ask("look")["headline"])
-    assert "n2 learns nothing from n1's duplicate AppendEntries reply" in headlines
+    assert compare_events(program, engine, script + "set pace=auto\nrun 50ms\n") > 0
+    engine.open("script", script, "end")
+    assert "n2 learns nothing from n1's duplicate AppendEntries reply" in engine.screen()
 
 
-def test_comparisons_are_not_vacuous(program, engine):
-    assert len(SCRIPTS) > 100
-    script = program.output("scenarios", "--text", "an-election")
-    assert compare_events(program, engine, script) > 0
-    assert compare_states(program, engine, script) > 0
-    assert compare_headline(program, engine, variant=1)
+def reload_and_compare(engine):
+    """A reload returns to the same state, and continues the same recording."""
+    state, text = engine.state, engine.recording
+    assert "problem" not in engine.reload()
+    for field in ("moment", "lesson", "isSolved"):
+        assert engine.state.get(field) == state.get(field)
+    assert engine.recording.startswith(text)
+
+
+def test_a_reload_keeps_a_moment_in_the_past_of_a_branch(program, engine):
+    engine.open("new")
+    assert not engine.state["hasWork"]
+    for line in ["run 1s", "crash leader", "run 1s", "goto 900ms", "isolate leader", "run 1s"]:
+        engine.enter(line)
+    engine.press("S", "S", "Z")
+    assert engine.state["hasWork"]
+    assert not engine.state["moment"].endswith(",main")
+    reload_and_compare(engine)
+    engine.enter("heal")
+    verify(program, engine.download())
+
+
+def test_a_reload_keeps_time_that_is_not_recorded_yet(program, engine):
+    engine.open("new")
+    engine.press("space")
+    for _ in range(200):
+        engine.wait(100)
+    assert " check " not in engine.recording
+    assert not engine.state["moment"].startswith("0,")
+    reload_and_compare(engine)
+    verify(program, engine.download())
+
+
+@pytest.mark.parametrize("lesson", ["tour", "an-election", "figure-8"])
+def test_a_reload_keeps_the_page_of_a_lesson(engine, lesson):
+    engine.open("lesson", lesson)
+    for _ in range(5):
+        engine.press("pgdn")
+        if engine.state["isPlaying"]:
+            engine.press("pgdn")
+    caption = engine.screen().split("\n")[:3]
+    reload_and_compare(engine)
+    assert engine.screen().split("\n")[:3] == caption
+
+
+def test_each_cluster_and_lesson_has_its_own_recording(engine):
+    own = engine.open("new")["id"]
+    engine.enter("lessons an-election")
+    assert engine.state["id"] != own
+    assert (engine.state["lesson"], engine.state["hasWork"]) == ("an-election", False)
+    engine.enter("lessons off")
+    assert engine.state["id"] == own
+    engine.enter("cluster nodes=3")
+    assert engine.state["id"] != own
+    assert "nodes=3" in engine.recording and "nodes=5" not in engine.recording
+
+
+def test_an_exercise_is_solved_and_stays_solved(program, engine):
+    engine.open("script", EXERCISE, "end")
+    assert (engine.state["hasGoals"], engine.state["isSolved"]) == (True, False)
+    engine.enter("crash leader")
+    assert not engine.state["hasWork"]
+    engine.enter("propose leader put x 1")
+    engine.enter("run 100ms")
+    assert engine.state["isSolved"]
+    reload_and_compare(engine)
+    verify(program, engine.download())
+
+
+def test_a_page_of_a_lesson_is_taken_over_by_its_moment(engine):
+    engine.open("lesson", "an-election")
+    engine.press(*["pgdn"] * 4)
+    if engine.state["isPlaying"]:
+        engine.press("pgdn")
+    moment, screen = engine.state["moment"], engine.screen()
+    engine.open("lesson", "an-election", moment)
+    assert engine.screen() == screen
+
+
+@pytest.mark.parametrize(
+    ("kind", "text", "moment", "problem"),
+    [
+        ("script", "", "", "no cluster|raftarium"),
+        ("script", CLUSTER + "crsah n1\n", "", ":3"),
+        ("script", CLUSTER + "\x1b[2J<b>\n", "", ":3"),
+        ("script", CLUSTER + "run 1s\nexpect no leader\n", "end", "line 4"),
+        ("script", CLUSTER + "run 80000s\n", "", "too large"),
+        ("script", CLUSTER + "# filler\n" * 500_000, "", "too large"),
+        ("script", CLUSTER + "propose n1 put k @1MiB\n" * 20, "", "too large"),
+        ("script", CLUSTER + "goal leaders == 3\n" * 3000, "", "too large"),
+        ("script", CLUSTER, "2000000000,0,,,", "moment"),
+        ("script", CLUSTER, "1,9223372036854775807,,,", "moment"),
+        ("script", CLUSTER, "1,1,,,elsewhere", "moment"),
+        ("lesson", "no-such-lesson", "", "no lesson named no-such-lesson"),
+    ],
+    ids=lambda value: value[-20:],
+)
+def test_a_refusal_leaves_the_screen_as_it_was(engine, kind, text, moment, problem):
+    engine.open("new")
+    engine.enter("run 1s")
+    before = engine.state
+    reply = engine.ask("open", "screen", kind, text, moment, "")
+    assert re.search(problem, reply["problem"])
+    assert "\x1b" not in reply["problem"]
+    after = engine.ask("turn")
+    assert (after["id"], after["moment"]) == (before["id"], before["moment"])
+
+
+def test_a_script_opens_where_it_fails_but_a_damaged_recording_does_not(engine):
+    engine.open("script", CLUSTER + "run 1s\nexpect no leader\n")
+    assert "fails in line 4" in engine.screen()
+    damaged = engine.download().replace("seed=7", "seed=8")
+    assert "line" in engine.open("script", damaged)["problem"]
+
+
+def test_a_recording_of_a_log_gets_no_link(engine):
+    assert engine.open("new")["mayLink"]
+    assert not engine.open("script", OBSERVED, "end")["mayLink"]
+
+
+@pytest.mark.parametrize(
+    "request_",
+    [("text", ":export a.html\n"), ("key", "ctrl-z"), ("key", "ctrl-e"), ("key", "U")],
+    ids=lambda request: request[1],
+)
+def test_what_a_page_cannot_do_says_so(engine, request_):
+    engine.open("new")
+    engine.send(*request_)
+    assert "web page" in engine.screen()
+
+
+def test_a_paused_screen_sets_no_timer(engine):
+    engine.open("new")
+    engine.enter("run 1s")
+    engine.wait(engine.state["wait"])
+    assert "wait" not in engine.state
+    engine.press("space")
+    assert 0 < engine.state["wait"] < 50
+
+
+def test_the_theme_follows_the_background(engine):
+    engine.open("new")
+    dark = engine.rows()[0][0].background
+    engine.send("background", "light")
+    light = engine.rows()[0][0].background
+    engine.send("background", "dark")
+    assert dark < 0x404040 and light > 0xC0C0C0
+
+
+def test_text_is_typed_pasted_and_copied(engine):
+    engine.open("new")
+    assert not engine.state["isTyping"]
+    engine.send("text", ":say 選挙 wrong")
+    assert engine.state["isTyping"]
+    engine.press("alt-backspace")
+    engine.send("paste", "नमस्ते")
+    assert "स्" in engine.state["clusters"].values()
+    engine.press("enter")
+    assert "選挙 नमस्ते" in engine.recording
+    engine.press("y")
+    assert "n1" in engine.state["copied"]
+
+
+def test_linear_mode_answers_like_the_program(program, engine):
+    lines = engine.open("lesson", "an-election", view="linear")["lines"]
+    for line in ["run 1s", "nodes", "crash leader", "why"]:
+        lines += [f"> {line}", *engine.ask("line", line)["lines"]]
+    typed = "run 1s\nnodes\ncrash leader\nwhy\n"
+    assert program.output("--linear", "an-election", input=typed).startswith("\n".join(lines))
+    verify(program, engine.download())
+
+
+def test_an_export_refuses_an_engine_from_other_sources(program, page_engine, folder):
+    program.output("export", "--live", "-")
+    module = bytearray(engine_path().read_bytes())
+    # The digest of the sources is the file name in the gzip header.
+    module[10:20] = b"0123456789"
+    (folder / "other.gz").write_bytes(module)
+    result = program.run("export", "--live", "-", RAFTARIUM_PAGE_ENGINE=folder / "other.gz")
+    assert result.code == 2
+    assert "other sources" in result.stderr

@@ -1,14 +1,22 @@
 #include "EmbeddedFiles.h"
 
+// The browser engine has no C library, and so no headers.
+#if __STDC_HOSTED__
 #include <stdio.h>
-#include <stdlib.h>
-#include <string.h>
+#endif
 
 #include "Lists.h"
+
+// Package.swift defines it for a release.
+#ifndef SOURCES_DIGEST
+#define SOURCES_DIGEST ""
+#endif
+static const struct EmbeddedFile about_build[] = {{"digest of the sources", SOURCES_DIGEST}, {0}};
 
 static const struct EmbeddedFile *const lists[] = {
     embedded_languages, embedded_themes, embedded_page, embedded_lessons,
     embedded_snippets, embedded_help, embedded_manual, embedded_stories, embedded_adapters,
+    about_build,
 };
 
 // Paths in the lists are relative to this folder.
@@ -18,20 +26,22 @@ static const char *without_dots(const char *path) {
 }
 
 const char *embedded_text(const char *path) {
-    for (size_t list = 0; list < sizeof lists / sizeof *lists; list++) {
+    for (unsigned list = 0; list < sizeof lists / sizeof *lists; list++) {
         for (const struct EmbeddedFile *file = lists[list]; file->path; file++) {
-            if (strcmp(without_dots(file->path), path) == 0) return file->text;
+            if (__builtin_strcmp(without_dots(file->path), path) == 0) return file->text;
         }
     }
+#if __STDC_HOSTED__
     fprintf(stderr, "%s is not among the embedded files\n", path);
-    abort();
+#endif
+    __builtin_trap();
 }
 
 long length_before_any(const char *text, const char *characters) {
-    return strcspn(text, characters);
+    return __builtin_strcspn(text, characters);
 }
 
 long length_before_text(const char *text, const char *needle) {
-    const char *found = strstr(text, needle);
-    return found ? found - text : (long)strlen(text);
+    const char *found = __builtin_strstr(text, needle);
+    return found ? found - text : (long)__builtin_strlen(text);
 }

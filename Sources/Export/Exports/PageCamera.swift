@@ -1,4 +1,5 @@
 import RaftSim
+import Scenes
 import TerminalUI
 import Visualizer
 
@@ -37,7 +38,10 @@ struct PageCamera {
         model.preferences.hasTints = settings.hasTints
         model.preferences.hasHeadlines = settings.hasHeadlines
         model.preferences.film = settings.film
-        if settings.film != nil { model.preferences.layout = .hall }
+        if settings.film != nil {
+            model.preferences.layout = .hall
+            model.preferences.chrome = Chrome.cast.inFilm
+        }
         if script.hasEventCaptions || pages.allSatisfy(\.captions.isEmpty) {
             model.preferPicture(option: nil, setting: settings.uncaptionedPicture)
         }
@@ -64,14 +68,14 @@ struct PageCamera {
         model.highlightChanges()
         model.enter(page)
         if page.captions.isEmpty, leadsToRing { model.show(picture: .ring) }
-        if !page.captions.isEmpty { model.lessonState.exportedPage = kind(of: page) }
+        if !page.captions.isEmpty { model.preferences.chrome.captionBeside = kind(of: page) }
         isOnPage = true
         lookAhead(from: page)
     }
 
-    private func kind(of page: ScriptPage) -> LessonState.ExportedPage {
+    private func kind(of page: ScriptPage) -> Chrome.Caption {
         if leadsToQuestion(page) { return .question }
-        return showsCaptions && page.tellsFinding(of: model.world) ? .finding : .caption
+        return showsCaptions && page.tellsFinding(of: model.world) ? .finding : .statement
     }
 
     private mutating func lookAhead(from page: ScriptPage) {

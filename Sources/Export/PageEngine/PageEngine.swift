@@ -1,72 +1,104 @@
-/// The engine as `engine.js` sees it: a request is a list of strings, a reply one JSON object.
-struct PageEngine {
-    /// How many steps can be undone.
-    private static let undoLimit = 200
-
-    private var rows: [[String]] = []
-    private var l10n = Localizer()
-    private var cluster = LiveCluster()
-    private var undoStack: [LiveCluster] = []
+/// The engine as a page sees it: a request is a list of strings, a reply one JSON object.
+/// BrowserEngine.md describes the requests.
+final class PageEngine {
+    private let terminal = PageTerminal()
+    private let recordings = PageRecordings()
+    private var settings = PageSettings()
+    private var languageRows: [[String]] = []
+    private var session: PageSession?
     /// Runs the scripts that the tests use to compare this engine with the program.
     private var testRunner = SessionRunner()
 
-    /// In the cluster's own wording.
-    private var view: LiveView {
-        let own = cluster.runner.history.map { Localizer(of: $0.world, catalog: l10n.catalog) }
-        return LiveView(cluster: cluster, l10n: own ?? l10n)
-    }
-
-    mutating func answer(_ request: [String], to json: inout JSONText) {
-        func number(_ index: Int) -> Microseconds { Microseconds(request[index]) ?? 0 }
-        switch request[0] {
-        case "learn": rows.append(Array(request[1...]))
-        case "speak": l10n.catalog = MessageCatalog(code: "", rows: rows)
-        case "begin":
-            (cluster, undoStack) = (LiveCluster(), [])
-            testRunner = SessionRunner()
-        case "run":
-            if let problem = cluster.run(request[1], l10n) {
-                json.field("problem", TextMetrics.escaped(problem))
-            }
-        case "reach": cluster.reach(step: Int(number(1)), at: VirtualTime(microseconds: number(2)))
-        case "play": json.field("isAtMainEvent", cluster.play(for: number(1)))
-        case "step": cluster.step()
-        case "rest":
-            let rest = cluster.rest
-            json.field("isAtRest", rest != nil)
-            if case .unchanged(let span) = rest { json.field("span", span.roundedDown.description) }
-        case "keep": undoStack = undoStack.suffix(PageEngine.undoLimit - 1) + [cluster]
-        case "back": cluster = undoStack.popLast() ?? cluster
-        case "look":
-            view.write(to: &json)
-            json.field("kept", undoStack.count)
-        case "headlines": view.writeHeadlines(since: Int(number(1)), to: &json)
-        case "legend": DiagramWriter.writeLegend(view.l10n, to: &json)
-        case "examine":
-            guard let world = cluster.runner.history?.world else { break }
-            LiveDetails(world: world, l10n: view.l10n).write(to: &json)
-        case "digest": json.field("digest", cluster.runner.history?.world.digest.description ?? "")
-        case "recording": json.field("text", cluster.recording)
-        case "events": writeEvents(of: request[1], to: &json)
+    func answer(_ request: [String], to json: inout JSONText) {
+        func word(_ index: Int) -> String { index < request.count ? request[index] : "" }
+        func number(_ index: Int) -> Int { max(0, Int(word(index)) ?? 0) }
+        switch word(0) {
+        case "learn": languageRows.append(Array(request[1...]))
+        case "speak": settings.catalog = MessageCatalog(code: "", rows: languageRows)
+        case "theme": settings.themeName = word(1)
+        case "background":
+            settings.background = word(1) == "light" ? .light : .dark
+            terminal.keys.append(.background(settings.background))
+        case "size":
+            terminal.size = Size(width: number(1), height: number(2))
+            terminal.keys.append(.resize(terminal.size))
+        case "key": if let key = Self.key(named: word(1)) { terminal.keys.append(key) }
+        case "text": terminal.keys += word(1).map { $0.isNewline ? .enter : .character($0) }
+        case "paste": terminal.keys.append(.paste(String(word(1).map { $0.isNewline ? "\n" : $0 })))
+        case "mouse":
+            let kinds: [MouseEvent.Kind] = [.click, .rightClick, .wheelUp, .wheelDown]
+            guard let kind = kinds.first(where: { "\($0)" == word(1) }) else { break }
+            terminal.keys.append(.mouse(MouseEvent(kind, at: Point(x: number(2), y: number(3)))))
+        case "open":
+            let opening = PageOpening(
+                kind: PageOpening.Kind(rawValue: word(2)) ?? .new, text: word(3), moment: word(4),
+                lessonName: word(5), size: terminal.size, l10n: Localizer(catalog: settings.catalog)
+            )
+            open(opening, isLinear: word(1) == "linear", to: &json)
+        case "turn", "line", "save":
+            if word(0) == "turn" { session?.turn() }
+            if word(0) == "line" { session?.answer(word(1)) }
+            if word(0) == "save" { session?.save() }
+            session?.writeState(to: &json)
+        case "shape": if let scalar = Unicode.Scalar(number(1)) { writeShape(of: scalar, to: &json) }
+        case "begin": testRunner = SessionRunner()
+        case "events": writeEvents(of: word(1), to: &json)
         default: preconditionFailure()
         }
     }
 
-    /// The events of a line, as `raftarium run --json -` reports them.
-    private mutating func writeEvents(of text: String, to json: inout JSONText) {
-        do throws(ParseError) {
-            guard let line = try SessionParser().parseLine(text, number: 1) else { return }
-            let outcome = testRunner.run(line)
-            json.array("events", of: testRunner.events(since: outcome)) { $1.write(to: &$0) }
-            testRunner.forgetTold()
+    /// Browsers keep ctrl-w for themselves.
+    private static func key(named name: String) -> Key? {
+        name == "alt-backspace" ? .control("w") : Key(name: name)
+    }
+
+    private func open(_ opening: PageOpening, isLinear: Bool, to json: inout JSONText) {
+        do throws(Notice) {
+            let model: Model = try opening.model(prepare: settings.prepare)
+            if opening.isContinued { recordings.resume(opening.text) }
+            terminal.keys = []
+            session = PageSession(
+                model, isLinear: isLinear, terminal: terminal, recordings: recordings)
+            session?.writeState(to: &json)
+            json.field("digest", model.world.digest.description)
         } catch {
-            json.field("problem", ParseErrorFormatter(l10n).messageWithoutLocation(error))
+            json.field("problem", error.text)
         }
+    }
+
+    /// The path of a character that must fill its cell, as the SVG export draws it.
+    private func writeShape(of scalar: Unicode.Scalar, to json: inout JSONText) {
+        func write(_ kind: String, _ amount: String, _ path: String) {
+            json.field("kind", kind)
+            json.field("amount", raw: amount)
+            json.field("path", path)
+        }
+        if let bits = DotPath.dots(of: scalar) {
+            var dots = DotPath()
+            dots.add(bits, at: (0, 0))
+            return write("dots", DotPath.strokeWidth, dots.data)
+        }
+        guard let shape = GlyphPath.of(scalar) else { return }
+        var path = ""
+        shape.write(at: (0, 0), columns: 1, to: &path)
+        switch shape.kind {
+        case .line(let width): write("line", "\(width)", path)
+        case .area(let percent): write("area", "\(percent)", path)
+        case .solid: write("solid", "100", path)
+        }
+    }
+
+    /// The events of a line, as `raftarium run --json -` reports them.
+    private func writeEvents(of text: String, to json: inout JSONText) {
+        guard let line = try? SessionParser().parseLine(text, number: 1) else { return }
+        let outcome = testRunner.run(line)
+        json.array("events", of: testRunner.events(since: outcome)) { $1.write(to: &$0) }
+        testRunner.forgetTold()
     }
 }
 
 // Safe because the module has only one thread.
-nonisolated(unsafe) private var engine = PageEngine()
+nonisolated(unsafe) private let engine = PageEngine()
 
 /// Answers a request whose strings are separated by zero bytes.
 /// - Returns: the zero-terminated reply; the caller frees it.

@@ -1,6 +1,8 @@
-// The few C runtime functions that the engine needs: an allocator, mem* and 128-bit arithmetic.
+// The few C runtime functions that the engine needs: an allocator, strings and arithmetic.
 #include <stddef.h>
 #include <stdint.h>
+
+#include "Lists.h"
 
 extern unsigned char __heap_base;
 
@@ -105,4 +107,53 @@ __int128 __lshrti3(__int128 a, int by) {
     if (by & 64) { r.part.low = x.part.high >> (by & 63); r.part.high = 0; }
     else if (by) { r.part.low = x.part.low >> by | x.part.high << (64 - by); r.part.high = x.part.high >> by; }
     return (__int128)r.all;
+}
+
+// Strings, for the embedded files and the standard library.
+size_t strcspn(const char *text, const char *characters) {
+    for (size_t length = 0;; length++) {
+        if (!text[length]) return length;
+        for (const char *one = characters; *one; one++) if (*one == text[length]) return length;
+    }
+}
+
+size_t strlen(const char *text) {
+    size_t length = 0;
+    while (text[length]) length++;
+    return length;
+}
+
+int strcmp(const char *one, const char *other) { return memcmp(one, other, strlen(other) + 1); }
+
+char *strstr(const char *text, const char *part) {
+    for (size_t length = strlen(part); *text; text++) {
+        if (*text == *part && !memcmp(text, part, length)) return (char *)text;
+    }
+    return NULL;
+}
+
+// The screen reads neither of these lists.
+const struct EmbeddedFile embedded_adapters[1], embedded_page[1];
+
+// This rounds twice, which is exact enough for a stride over the screen.
+double fma(double a, double b, double c) { return a * b + c; }
+
+double round(double value) {
+    double whole = __builtin_trunc(value);
+    return __builtin_fabs(value - whole) < 0.5 ? whole : whole + __builtin_copysign(1, value);
+}
+
+// For `Double(String)`, which reads the times in a log. The last digit may be rounded differently.
+const char *_swift_stdlib_strtod_clocale(const char *text, double *result) {
+    const char *next = text + (*text == '-');
+    double digits = 0, scale = 1;
+    for (; *next >= '0' && *next <= '9'; next++) digits = 10 * digits + (*next - '0');
+    if (*next == '.') {
+        for (next++; *next >= '0' && *next <= '9'; next++) {
+            digits = 10 * digits + (*next - '0');
+            scale *= 10;
+        }
+    }
+    *result = (*text == '-' ? -digits : digits) / scale;
+    return next;
 }

@@ -109,7 +109,7 @@ extension MessageCatalog.Text {
     }
 }
 
-/// A catalog as rows of strings, for the WebAssembly engine, which has no TOML reader.
+/// A catalog as rows of strings, which is how a web page gives its language to the browser engine.
 extension MessageCatalog {
     /// Encodes a message. Each row has the key, the plural rule and form (both empty if it has no
     /// plural forms), and then the wordings from long to short.

@@ -6,7 +6,7 @@ import TerminalUI
 
 /// The cluster as a ring of discs, with the logs beside it. This type fits a `Scene` into a
 /// `RingPlan` and finds things in it, and `RingPainter` draws it.
-package struct NodeRingView: Picture {
+package final class NodeRingView: Picture {
     /// A line of text at its place.
     struct Label {
         let text: Phrase

@@ -6,7 +6,7 @@ import TerminalUI
 
 /// The table of nodes. Each node has one row of four slots: its wire, its card, its log, and its
 /// note. This type fits a `Scene` into a size and finds things in it, and `TablePainter` draws it.
-package struct NodeTableView: Picture {
+package final class NodeTableView: Picture {
     /// Which parts are drawn.
     package enum Parts {
         case all, withoutWires, withoutGrid, namesAndGrid

@@ -4,7 +4,7 @@ import TerminalUI
 
 /// A `Scene` that is fitted into a part of the screen. It knows where everything is without
 /// drawing it.
-package protocol Picture {
+package protocol Picture: AnyObject {
     @discardableResult
     func render(on buffer: inout ScreenBuffer) -> DrawnMarks
 

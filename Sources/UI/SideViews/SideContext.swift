@@ -1,5 +1,6 @@
 import Narrators
 import RaftSim
+import Scenes
 import TerminalUI
 
 /// All that a side view may read.
@@ -25,7 +26,7 @@ package struct SideContext {
     // MARK: Where it is shown
 
     package var showsKeys = true
-    package var isFigure = false
+    package var chrome = Chrome.interactive
     /// Nil outside a focused page.
     package var page: PageFocus?
 

@@ -176,15 +176,12 @@ struct HelpCommand: ParsableCommand {
 }
 
 extension HelpLibrary {
-    /// The built-in entries: answers, lessons, symptoms, tests, the manual and subcommands.
+    /// The built-in entries, and one for each subcommand.
     static let builtIn = HelpLibrary(
-        HelpText.answers + ScenarioLibrary.entries + HelpText.troubles + HelpText.tests
-            + ManualParagraphs.entries
-            + Raftarium.configuration.subcommands.map { command in
-                HelpEntry(
-                    .page, command._commandName, title: command.configuration.abstract, meaning: "")
-            },
-        vectors: HelpText.vectors, wordings: HelpText.wordings)
+        builtInAnd: Raftarium.configuration.subcommands.map { command in
+            HelpEntry(
+                .page, command._commandName, title: command.configuration.abstract, meaning: "")
+        })
 }
 
 /// Scores how well the help answers a list of questions; for people who edit the help.

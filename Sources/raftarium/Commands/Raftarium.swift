@@ -4,7 +4,7 @@ import Platform
 
 @main
 struct Raftarium: ParsableCommand {
-    static let version = "raftarium 1.3"
+    static let version = RecordingText.writer
     /// The release date of this version, shown in the man page.
     static let releaseDate = "2027-01-04"
 

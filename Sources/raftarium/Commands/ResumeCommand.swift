@@ -72,7 +72,7 @@ struct ResumeCommand: ParsableCommand {
         walkthrough.runner.beginRecord(
             isContinued: true, commands: source.session.lines.count, bytes: source.text.count)
         var model = Model(runner: walkthrough.runner, otherwise: ClusterSetup())
-        try model.offerLibrary()
+        model.offerLibrary()
         if appearance.picture == nil { model.continueWithLastPicture() }
         if let bookmark = folder.bookmark, let caption = bookmark.caption,
             TextFile.isSame(bookmark.recording, asAnyOf: [url.path])

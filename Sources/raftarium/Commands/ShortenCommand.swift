@@ -30,7 +30,7 @@ struct ShortenCommand: ParsableCommand, ValidatedCommand {
     func run() throws {
         let source = try ScriptSource.load(file)
         var runner = SessionRunner(keepsEvents: false, limits: source.limits)
-        let end = source.firstFailure(in: &runner)
+        let end = runner.runToFirstFailure(of: source.session)
         try source.checkSimulated(runner)
         guard let shrinker = runner.history.flatMap(shrinker) else {
             if let end { _ = reportFailure(end.reason, in: source.name, line: end.line) }

@@ -1,6 +1,5 @@
 import ArgumentParser
 import ContentLibrary
-import Debugger
 import Narrators
 import Platform
 import RaftSim
@@ -41,9 +40,7 @@ struct WatchCommand: ParsableCommand, ValidatedCommand {
         completion: ArgumentCompletions.sources)
     var sources: [String] = []
 
-    private static let defaultNodes = 5
-
-    private var nodeCount: Int { nodes ?? Self.defaultNodes }
+    private var nodeCount: Int { nodes ?? Model.defaultNodeCount }
 
     /// The file or lesson to open. A lesson's name or title may be typed with spaces.
     var source: String? {
@@ -74,7 +71,7 @@ struct WatchCommand: ParsableCommand, ValidatedCommand {
         if source == nil { try appearance.checkTerminal() }
         var model = try makeModel()
         model.preferences.rules = rules
-        try model.offerLibrary()
+        model.offerLibrary()
         if isTour { model.startTour() }
         if let from, let chapters = model.begin(at: from), notice == nil {
             let list = chapters.map { "\"\($0)\"" }.joined(separator: ", ")
@@ -100,25 +97,6 @@ struct WatchCommand: ParsableCommand, ValidatedCommand {
         model.showNotice(model.input.notice.map { "\($0.text). \(note)" } ?? note)
     }
 
-    /// A model that stops where the script fails, so that the user can inspect the failure.
-    private func modelBeforeFailure(of script: ScriptSource) throws -> Model {
-        var runner = SessionRunner(keepsEvents: false, limits: script.limits)
-        runner.beginRecord()
-        let end = script.firstFailure(in: &runner)
-        try script.checkCluster(runner)
-        runner.liftLimits()
-        runner.recordEndOfOpenedScript()
-        var model = Model(runner: runner, otherwise: ClusterSetup())
-        if runner.history != nil {
-            model.lessonState.scriptExtent = ScriptExtent(of: model.history)
-        }
-        if let end {
-            let reason = ErrorFormatter(l10n).message(end)
-            model.showNotice(say("cli.watch.fails", ["name": script.name, "reason": reason]))
-        }
-        return model
-    }
-
     /// Whether the tour was asked for, by its flag or its name.
     private var isTour: Bool { tour || source == Scenario.tourName }
 
@@ -128,9 +106,7 @@ struct WatchCommand: ParsableCommand, ValidatedCommand {
             let setup = ClusterSetup(
                 nodeCount: nodeCount, seed: seed ?? ClusterSetup.defaultSeed,
                 options: appearance.newClusterOptions.ofNewCluster(under: chosen ?? .default))
-            var runner = SessionRunner(history: History(setup: setup))
-            runner.beginRecord()
-            return Model(runner: runner, otherwise: setup)
+            return Model(newCluster: setup)
         }
         let loaded = try ScriptSource.load(source, others: Raftarium.commandNames)
         var script = try loaded.running(under: rules)
@@ -144,13 +120,18 @@ struct WatchCommand: ParsableCommand, ValidatedCommand {
         defer { progress.end() }
         let completed = try? Walkthrough(
             script.session, isRecorded: true, limits: script.limits, progress: progress.show)
-        guard var walkthrough = completed else { return try modelBeforeFailure(of: script) }
+        guard let walkthrough = completed else {
+            let model = Model(failing: script.session, script.limits, name: script.name, l10n)
+            guard let model else {
+                throw reportError(say("cli.file.noCluster", ["file": script.name]))
+            }
+            return model
+        }
         try script.checkCluster(walkthrough.runner)
-        walkthrough.runner.liftLimits()
-        walkthrough.runner.recordEndOfOpenedScript()
         let end = self.end || present && from == nil && walkthrough.isSavedFailure
-        var model = Model(walkthrough: walkthrough, startsPresentation: present && !end)
-        model.lessonState.lessonName = script.lessonName
+        let start: ScriptStart = end ? .end : present ? .presentation : .start
+        var model = Model(
+            opening: walkthrough, at: start, name: script.name, lessonName: script.lessonName, l10n)
         if script.lessonName == nil, TextFile.isRegular(script.name) {
             model.lessonState.summary = Scenario.summary(
                 of: String(decoding: script.text, as: UTF8.self))
@@ -158,56 +139,6 @@ struct WatchCommand: ParsableCommand, ValidatedCommand {
         } else if ScriptSource.isStory(script.name) {
             model.lessonState.scriptPath = script.name
         }
-        if end {
-            model.highlightChanges()
-            model.showNotice(say("cli.watch.isEnd", ["name": script.name]))
-        } else if !present {
-            model.update(.goStart)
-        } else if !model.isPresenting {
-            model.showNotice(say("cli.watch.noCaptions", ["name": script.name]))
-        }
-        if !end, script.lessonName == nil, let note = model.world.earlierEngineNotice(l10n) {
-            model.showNotice(note)
-        }
         return model
-    }
-}
-
-extension Scenario {
-    fileprivate static let tourName = "tour"
-}
-
-extension Model {
-    /// Gives the model the built-in tour and lessons.
-    mutating func offerLibrary() throws {
-        if let tour = ScenarioLibrary.named(Scenario.tourName) {
-            offer(tour: Tour(try ScriptSource(tour).session))
-        }
-        offer(
-            lessons: ScenarioLibrary.groups.map { group in
-                LessonGroup(
-                    name: group.name, summary: group.summary,
-                    style: group.style.flatMap(LessonGroup.Style.init) ?? .shelf,
-                    lessons: group.scenarios.map { scenario in
-                        Lesson(
-                            name: scenario.name, title: scenario.title, summary: scenario.summary,
-                            point: scenario.point,
-                            isTour: scenario.name == Scenario.tourName,
-                            isListed: !group.unlisted.contains(scenario.name),
-                            words: ScenarioLibrary.words[scenario.name],
-                            text: { scenario.text })
-                    })
-            })
-    }
-}
-
-extension Walkthrough {
-    /// Whether it ends at a failure of attached code, and has no caption but the one that names it.
-    fileprivate var isSavedFailure: Bool {
-        guard let world = runner.history?.world, world.source.isAttached else { return false }
-        let captions = runner.narration.count {
-            if case .say = $0.narration { true } else { false }
-        }
-        return world.verdict.isStopped && captions == 1
     }
 }

@@ -1,6 +1,5 @@
 import ArgumentParser
 import AttachUI
-import ContentLibrary
 import CursesTerminal
 import Narrators
 import Platform
@@ -88,7 +87,6 @@ struct AppearanceOptions: ParsableArguments, ValidatedCommand {
         }
         model.preferences.newClusterOptions = newClusterOptions
         model.searches.executor = .threads()
-        model.searches.storedStory = { ScenarioLibrary.story(of: $0.name).text }
         for problem in ProgramLanguage.current.problems { printError(problem) }
         let appearance = try ResolvedAppearance(self)
         appearance.prepare(&model, showsStats: stats)

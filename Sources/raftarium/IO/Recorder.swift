@@ -25,10 +25,6 @@ final class Recorder {
     /// Called with the file of each recording that begins.
     var didBegin: (URL) -> Void = { _ in }
 
-    private static let firstLine = "\(Command.header)"
-    /// The second line of every recording: which program made it.
-    private static let signature = "# recorded by \(Raftarium.version)\n"
-
     /// Whether a recorder wrote the script, in which case a line without a newline is unfinished.
     static func wrote(_ text: [UInt8]) -> Bool {
         SessionParser.isRecording(text)
@@ -148,10 +144,10 @@ final class Recorder {
     /// retried, even if `lines` is empty.
     func append(_ lines: [String]) {
         for line in lines {
-            let isFirst = line == Recorder.firstLine
+            let isFirst = line == RecordingText.firstLine
             if isFirst { begin() }
             file.append((line + "\n").utf8)
-            if isFirst { file.append(Recorder.signature.utf8) }
+            if isFirst { file.append(RecordingText.signature.utf8) }
         }
         flush()
         hasNewLines = hasNewLines || !lines.isEmpty

@@ -187,15 +187,6 @@ struct ScriptSource {
         }
     }
 
-    /// Runs the script up to its first failure, and leaves `runner` in that state.
-    func firstFailure(in runner: inout SessionRunner) -> Walkthrough.Failure? {
-        for line in session.lines {
-            guard let failure = runner.run(line).failure else { continue }
-            return Walkthrough.Failure(line: line.number, reason: failure)
-        }
-        return runner.finish().map { Walkthrough.Failure(line: $0, reason: $1) }
-    }
-
     /// Runs the script.
     /// - Parameter isLimited: false to run without limits, as when the user resumes a recording.
     /// - Throws: `ExitCode(1)` after printing the line that failed.

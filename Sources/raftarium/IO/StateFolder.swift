@@ -88,13 +88,7 @@ struct StateFolder {
         guard let end = lines.lastIndex(of: SessionRunner.endOfOpenedScript[...]) else {
             return false
         }
-        // Turning pages records which branches were visited.
-        return lines[(end + 1)...].allSatisfy { line in
-            switch (try? SessionParser().parseLine(String(line)))?.command {
-            case .narration(.check), .narration(.expect(.violation)), .branch(.switchBranch): true
-            default: false
-            }
-        }
+        return !lines[(end + 1)...].contains { RecordingText.isWork(String($0)) }
     }
 
     /// Reading a script adds far less than this to the end of its recording.

@@ -251,7 +251,7 @@ struct HelpCommandTests {
         var model = try LessonPresentationTests.model(scenario)
         model.preferences.library = HelpLibrary.builtIn
         model.acceptCommand("help prevote")
-        #expect((model.input.overlay as? HelpOverlay)?.question == "prevote")
+        #expect(model.input.overlay?.unwrapped(as: HelpOverlay.self)?.question == "prevote")
         #expect(model.preferences.reply?.offer == .lesson("rejoin-with-prevote"))
         // `stop` is the program's own word: its page is all that there is to say.
         #expect(HelpCommandTests.answer("stop").hasPrefix("stop when"))

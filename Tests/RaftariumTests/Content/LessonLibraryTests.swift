@@ -19,7 +19,7 @@ struct LessonLibraryTests: LessonPaging {
 
     private func list(searching words: String = "") throws -> Model {
         var model = Model()
-        try model.offerLibrary()
+        model.offerLibrary()
         for character in "L" + words { model.handle(.character(character)) }
         return model
     }

@@ -116,7 +116,7 @@ struct LessonPresentationTests {
         #expect(ScenarioLibrary.groups[0].scenarios.map(\.name) == ["tour", "the-screen"])
         #expect(group.name.hasPrefix(rules) && group.scenarios.count == 8)
         var model = Model()
-        try model.offerLibrary()
+        model.offerLibrary()
         for (scenario, next) in zip(group.scenarios, group.scenarios.dropFirst()) {
             model.lessonState.lessonName = scenario.name
             #expect(model.lessonState.nextLesson?.name == next.name)

@@ -233,7 +233,7 @@ struct JumpHistoryTests {
         model.perform("crash n1")
         let short = model.world.now
         press(":compare main\n", on: &model)
-        guard let sides = (model.input.overlay as? ComparisonOverlay)?.sides else {
+        guard let sides = model.input.overlay?.unwrapped(as: ComparisonOverlay.self)?.sides else {
             return #expect(Bool(false))
         }
         #expect(sides.time >= end && sides.one.world.now == sides.time)

@@ -423,6 +423,6 @@ struct WhatIfTests {
 
 extension Model {
     fileprivate var comparisonNotes: [String]? {
-        if let sides = (input.overlay as? ComparisonOverlay)?.sides { sides.notes } else { nil }
+        if let sides = input.overlay?.unwrapped(as: ComparisonOverlay.self)?.sides { sides.notes } else { nil }
     }
 }

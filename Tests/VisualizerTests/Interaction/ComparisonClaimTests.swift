@@ -136,7 +136,7 @@ struct ComparisonClaimTests {
         let removed = actions[try #require(chosen)]
         model.change(PastEntry(moves: removed.move...removed.move), to: nil)
         while model.isSearching { model.advanceSearch() }
-        let sides = try #require(model.input.overlay as? ComparisonOverlay).sides
+        let sides = try #require(model.input.overlay?.unwrapped(as: ComparisonOverlay.self)).sides
         var edited = lines
         edited.remove(at: removed.line)
         let witnesses = try [edited, lines].map { try Witness(setup, $0, until: sides.time) }

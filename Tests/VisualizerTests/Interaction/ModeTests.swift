@@ -22,7 +22,7 @@ struct ModeTests {
             return model
         }
 
-        func isOpen(in model: Model) -> Bool { type(of: model.activeModes[0]) == mode }
+        func isOpen(in model: Model) -> Bool { model.activeModes[0].unwrapped(as: mode) != nil }
     }
 
     /// A cluster with a leader, a mark, several actions and two branches.
@@ -37,7 +37,12 @@ struct ModeTests {
 
     static let openings: [Opening] = keyedOverlays + prompts + others
 
-    private static let keyedOverlays: [Opening] = Action.overlays.map { overlay in
+    /// Every overlay that a key opens.
+    static let overlays: [any KeyedOverlay.Type] = [
+        BranchTree.self, HelpOverlay.self, LessonList.self, MenuOverlay.self, ThemePicker.self,
+    ]
+
+    private static let keyedOverlays: [Opening] = overlays.map { overlay in
         let action: Action = overlay.action
         return Opening(mode: overlay, prepare: { $0.trigger(action) })
     }
@@ -62,7 +67,7 @@ struct ModeTests {
         var model = modelAfter("run 5ms")
         model.handle(.character("g"))
         model.handle(key)
-        #expect(!model.activeModes.contains { $0 is KeyChord })
+        #expect(!model.activeModes.contains { $0.unwrapped(as: KeyChord.self) != nil })
         #expect(model.input.notice?.isError != true)
     }
 

@@ -34,13 +34,13 @@ struct LessonListTests {
         press("L", on: &model)
         #expect(screen(of: model).text.contains("a-crash  Power fails"))
         press("log repaired", on: &model)
-        #expect((model.input.overlay as? LessonList)?.filter == "log repaired")
+        #expect(model.input.overlay?.unwrapped(as: LessonList.self)?.filter == "log repaired")
         let text = screen(of: model).text
         #expect(text.contains("A follower's log is repaired") && !text.contains("Power fails"))
         press("xyz", on: &model)
         #expect(screen(of: model).text.contains("No lesson matches all of these words."))
         press("\n⎋", on: &model)
-        #expect((model.input.overlay as? LessonList)?.filter == "")
+        #expect(model.input.overlay?.unwrapped(as: LessonList.self)?.filter == "")
         press("⎋", on: &model)
         #expect(model.input.overlay == nil)
     }
@@ -85,7 +85,7 @@ struct LessonListTests {
         for _ in 0..<2 { model.handle(.right) }
         #expect(screen(of: model).text.contains("late  Last"))
         model.handle(.left)
-        #expect((model.input.overlay as? LessonList)?.selected == 2)
+        #expect(model.input.overlay?.unwrapped(as: LessonList.self)?.selected == 2)
     }
 
     @Test("a lesson says so if it does not use the rule set that the user chose")

@@ -118,7 +118,7 @@ struct RevisionTests {
         type("crash n2", "run 20ms", "restart n2")
         try edit("Idle", inserting: "set latency=30ms")
         type("compare")
-        #expect((model.input.overlay as? ComparisonOverlay)?.sides.notes == [])
+        #expect(model.input.overlay?.unwrapped(as: ComparisonOverlay.self)?.sides.notes == [])
         let reader: Model = try lastPage().reader
         #expect(reader.headline(reader.l10n).text == "n2 commits entry 2")
         let times: [VirtualTime] = reader.history.journal.suffix(2).map(\.time)
@@ -147,7 +147,7 @@ struct RevisionTests {
         #expect(!screen(of: presenter).text.contains("what-if"))
         model = Model(walkthrough: walkthrough)
         try edit("propose leader put y")
-        #expect(model.input.overlay is ComparisonOverlay)
+        #expect(model.input.overlay?.unwrapped(as: ComparisonOverlay.self) != nil)
     }
 
     @Test("looking ahead adds no page to a presentation")

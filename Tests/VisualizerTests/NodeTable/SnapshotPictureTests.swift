@@ -189,7 +189,7 @@ struct SnapshotPictureTests {
     func unsyncedDeletion() throws {
         let script = StoreScene.deleting + "\nrun 10ms\npropose n1 put z 3\nrun 25ms"
         var model = try StoreScene.model(script, showing: .snapshots)
-        #expect(model.pane(of: .snapshots).spoken.contains("Stage delete at n1, not done."))
+        #expect(model.pane(of: .snapshots).spoken().contains("Stage delete at n1, not done."))
         model.perform("run 10ms")
         #expect(
             SnapshotsView(context: model.sideContext).charts.last?.stages.last?.progress == .passed)
@@ -202,7 +202,7 @@ struct SnapshotPictureTests {
             puts + "run until n1.commit == 10\nrun 0.5ms\ncrash n1 keep=9", showing: .snapshots,
             cluster: "nodes=3 rules=tinykv gc-limit=3")
         #expect(
-            model.pane(of: .snapshots).spoken.contains("Stage delete at n1, stopped: n1 is down."))
+            model.pane(of: .snapshots).spoken().contains("Stage delete at n1, stopped: n1 is down."))
     }
 
     @Test("the Snapshots view keeps the last results")

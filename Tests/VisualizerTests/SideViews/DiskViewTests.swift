@@ -31,7 +31,7 @@ struct DiskViewTests {
             "data x=1 │ lost", "RaftApplyState AppliedIndex 7 │ lost",
             "kvWB ✓ survived ┐┌ kvWB ✗ torn, lost ┐┌ kvWB ✗ lost", "put x=1 ││ put y=2 ││ put z=3",
             in: model)
-        #expect(model.pane(of: .disk).spoken.contains("kvWB, torn, lost: put y=2, AppliedIndex 8."))
+        #expect(model.pane(of: .disk).spoken().contains("kvWB, torn, lost: put y=2, AppliedIndex 8."))
     }
 
     @Test("a crash's batches last until the disk is used again", arguments: ["restart", "wipe"])
@@ -120,7 +120,7 @@ struct DiskViewTests {
             "disk n2 full\npropose n1 put x 1\nrun 50ms\nlook n2", showing: .disk,
             cluster: "nodes=3")
         expectOnScreen("the disk is full", "unsynced", in: model)
-        #expect(model.pane(of: .disk).spoken.contains { $0.contains("disk is full") })
+        #expect(model.pane(of: .disk).spoken().contains { $0.contains("disk is full") })
     }
 
     @Test(
@@ -147,7 +147,7 @@ struct DiskViewTests {
         #expect(model.world.data(of: NodeID(3))?.staleIndex == 6)
         #expect(model.world.state(of: NodeID(3)).applied == 8)
         #expect(
-            model.pane(of: .disk).spoken.contains {
+            model.pane(of: .disk).spoken().contains {
                 $0.hasSuffix("AppliedIndex. Disk: 8. Memory: 8.")
             })
     }

@@ -213,7 +213,7 @@ struct NetworkViewTests {
                 line.lastIndex(of: "│").map { line.distance(from: line.startIndex, to: $0) }
             }
             #expect(Set(lanes).count == 1)
-            #expect(model.pane(of: .messages).note == "\(place + 1)/\(list.count)")
+            #expect(model.pane(of: .messages).note() == "\(place + 1)/\(list.count)")
         }
     }
 

@@ -115,7 +115,7 @@ struct ReadyLoopViewTests {
         let model: Model = try StoreScene.model(
             "freeze n2\nbeat n1\nrun 10ms\nbeat n1\nrun 10ms\nlook n2", showing: .loop,
             cluster: "nodes=3")
-        let lines: String = model.pane(of: .loop).spoken.joined()
+        let lines: String = model.pane(of: .loop).spoken().joined()
         #expect(lines.contains("2 messages waiting") && !lines.contains("empty"))
     }
 }

@@ -45,7 +45,7 @@ struct SideViewLayoutTests {
             for height in [0, 1, 3, 8, 9, 12, 16, 26] {
                 let rect = Rect(x: 2, y: 2, width: width, height: height)
                 var buffer = ScreenBuffer(size: Size(width: width + 9, height: height + 9))
-                pane.render(in: rect, on: &buffer)
+                pane.render(rect, &buffer)
                 buffer.fill(rect)
                 let stray = buffer.text.filter { !$0.isWhitespace }
                 #expect(stray == "", "\(width)x\(height)")

@@ -196,7 +196,7 @@ struct ActionFixture: Sendable {
         case .inspectMessage:
             ActionFixture(
                 session: "run until leader",
-                holds: { $1.input.overlay is MessageOverlay },
+                holds: { $1.input.overlay?.unwrapped(as: MessageOverlay.self) != nil },
                 disabled: Disabled(reason: "no message is in flight"))
         case .deliver: message { $1.world.network.flight($0.selection.message ?? 0) == nil }
         case .duplicate: message { $1.world.network.inFlightCount > $0.world.network.inFlightCount }
@@ -368,10 +368,9 @@ struct ActionFixture: Sendable {
             ActionFixture(
                 session: leader,
                 holds: { _, after in
-                    guard let overlay = after.input.overlay as? any KeyedOverlay else {
-                        return false
-                    }
-                    return type(of: overlay).action == action
+                    guard let type = ModeTests.overlays.first(where: { $0.action == action })
+                    else { return false }
+                    return after.input.overlay?.unwrapped(as: type) != nil
                 })
         }
     }
@@ -395,7 +394,7 @@ struct ActionFixture: Sendable {
     }
 
     private static func isInspected(_ before: Model, _ after: Model) -> Bool {
-        guard let page = (after.input.overlay as? MessageOverlay)?.page else { return false }
+        guard let page = after.input.overlay?.unwrapped(as: MessageOverlay.self)?.page else { return false }
         return page.number == before.selection.message
     }
 

@@ -13,7 +13,7 @@ struct ComparisonViewTests {
     }
 
     private func sides(_ model: Model) -> ComparisonViewModel? {
-        guard let sides = (model.input.overlay as? ComparisonOverlay)?.sides else { return nil }
+        guard let sides = model.input.overlay?.unwrapped(as: ComparisonOverlay.self)?.sides else { return nil }
         return sides
     }
 
@@ -136,7 +136,7 @@ struct ComparisonViewTests {
         let before = try #require(sides(model))
         (task.screen, time) = ((clock, { _ in .escape }), polls - 1)
         press("ws", on: &model)
-        let after = try #require(model.input.overlay as? ComparisonOverlay)
+        let after = try #require(model.input.overlay?.unwrapped(as: ComparisonOverlay.self))
         #expect(after.sides.time == before.time && after.explanation == nil)
         #expect(after.sides.runs.map(\.history.place) == before.runs.map(\.history.place))
         #expect(model.input.notice?.text.contains("canceled") == true)

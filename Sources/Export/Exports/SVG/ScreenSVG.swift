@@ -6,8 +6,7 @@ package struct ScreenSVG {
     package let theme: Theme
     package let title: String
 
-    /// The size of a cell in SVG units. In common monospace fonts a letter is 0.6 em wide.
-    static let cell = (width: 12, height: 26)
+    static let cell = GlyphPath.cell
     private static let fontSize = 20
     /// A Chinese character is 1 em wide, so at this size it fills its two cells. That holds even in
     /// librsvg, which ignores `textLength`.

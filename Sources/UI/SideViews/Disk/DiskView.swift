@@ -59,7 +59,7 @@ struct DiskView: View {
         if rect.width >= Columns.boxes, rect.height >= Self.rowsWithBoxes {
             for (database, area) in zip(databases, areas) { database.render(in: area, on: &buffer) }
             rest = rect.dropFirst(rows: DatabaseView.height)
-        } else if context.isFigure, !context.isZoomed {
+        } else if !context.chrome.hasFixedHeight, !context.isZoomed {
             // A narrow figure has rows to spare.
             for database in databases {
                 database.render(in: rest.prefix(rows: DatabaseView.height), on: &buffer)
@@ -110,7 +110,7 @@ struct DiskView: View {
         let offersZoom = context.showsKeys && !context.isZoomed
         let hasChanges: Bool = Database.allCases.flatMap(disk.rows).contains(where: \.isChanged)
         let legend: [String] = hasChanges ? [say("disk.lastWritten")] : []
-        guard context.page == nil, !context.isFigure else { return legend }
+        guard context.page == nil, context.chrome.hasRemarks else { return legend }
         return legend + disk.remarks
             + (offersZoom ? [say("disk.zoomHint", ["key": l10n.key(.zoom)])] : [])
     }

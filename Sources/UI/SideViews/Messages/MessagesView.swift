@@ -86,7 +86,7 @@ package struct MessagesView: View {
     private func parts(of rect: Rect) -> (body: Rect, footers: Rect) {
         let hasTitles = rect.height >= 5
         let body = rect.dropFirst(rows: hasTitles ? 1 : 0)
-        guard !isChoosing, !context.isFigure else { return (body, body.suffix(rows: 0)) }
+        guard !isChoosing, context.chrome.hasRemarks else { return (body, body.suffix(rows: 0)) }
         let footers = rect.height >= 9 ? 2 : rect.height >= 6 ? 1 : 0
         return (body.dropLast(rows: footers), body.suffix(rows: footers))
     }

@@ -55,7 +55,7 @@ struct SnapshotsView: View {
         // A page is about the current stage of the newest chart.
         let isPage: Bool = context.page?.fields.contains(.snapshots) == true && !context.isZoomed
         let shown = charts.dropFirst(min(context.offset, max(0, charts.count - 1)))
-            .prefix(isPage || context.isFigure && !context.isZoomed ? 1 : charts.count)
+            .prefix(isPage || !context.chrome.hasRemarks && !context.isZoomed ? 1 : charts.count)
         // The charts that are under way share the rows.
         let share: Int = max(
             Self.minChartRows, rect.height / max(1, shown.count(where: \.isUnderWay)))

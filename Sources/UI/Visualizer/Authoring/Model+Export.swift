@@ -5,7 +5,9 @@ extension Model {
     mutating func requestExport(_ arguments: String) -> Bool {
         guard !arguments.allSatisfy(\.isWhitespace) else { return false }
         pause()
-        if runner.isRecorded {
+        if !preferences.host.hasFiles {
+            showError(l10n.say("host.noExport"))
+        } else if runner.isRecorded {
             runner.noteProgress(now: true)
             exportRequest = arguments
         } else {

@@ -6,14 +6,6 @@ import TerminalUI
 
 /// Everything that teaches: the presented script, lessons, exercises and the tour.
 package struct LessonState: Sendable {
-    package enum ExportedPage: Sendable {
-        case caption, question
-        /// A caption with the finding that has stopped attached code, as in a saved failure.
-        case finding
-    }
-
-    /// What an export has put beside the screen; nil between its pages.
-    package var exportedPage: ExportedPage?
     /// The script that the model was opened from, prepared for presenting.
     private(set) var script: PresentedScript?
     /// How far that script ran on each branch.

@@ -33,6 +33,16 @@ extension Model {
         beginTourPage(0)
     }
 
+    /// Continues the tour at a page, if this is the tour's cluster.
+    mutating func resumeTour(at index: Int) {
+        guard let tour = lessonState.offeredTour, tour.steps.indices.contains(index),
+            world.setup.nodeCount == tour.cluster.nodes
+        else { return }
+        lessonState.tour = tour
+        beginLessonPictures()
+        beginTourPage(index)
+    }
+
     /// Opened as a lesson, the tour returns to the user's cluster afterward. From the first screen,
     /// there is nothing to return to, so the user keeps the tour's cluster.
     mutating func openTour() {

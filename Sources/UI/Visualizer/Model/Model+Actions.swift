@@ -32,7 +32,7 @@ extension Model {
 
     /// Gives an action to the mode that claims it, or else to the part that performs it.
     mutating func dispatch(_ action: Action) {
-        if offerToModes({ mode, model in mode.handle(action: action, in: model) }) { return }
+        if offerToModes(.action(action)) { return }
         performUnclaimed(action)
     }
 
@@ -106,7 +106,7 @@ extension Model {
         case .back: stepOut()
         case .hints: cycleHints()
         case .mouse: toggleMouse()
-        case .suspend: wantsSuspend = true
+        case .suspend: requestSuspension()
         case .quit: hasQuit = true
 
         case .present: togglePresentation()
@@ -158,6 +158,11 @@ extension Model {
             selection.focus = .history
             select(entry)
         }
+    }
+
+    mutating func requestSuspension() {
+        if let reason = preferences.host.refusal(of: .suspend, l10n) { return showError(reason) }
+        wantsSuspend = true
     }
 
     /// Goes from the brief legend to the full one, then to no hints at all, and back.

@@ -44,7 +44,7 @@ extension Model {
 
     /// Selects the oldest message if nothing else is selected.
     mutating func keepChoice() {
-        guard isChoosing, !isOnScript, !preferences.isExport else { return }
+        guard isChoosing, !isOnScript, chrome.namesKeys else { return }
         if messageInFocus != nil {
             if selectedNode != nil { selectedNode = nil }
         } else if selectedNode == nil {

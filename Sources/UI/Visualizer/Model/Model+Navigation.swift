@@ -298,7 +298,7 @@ extension Model {
         self.init(runner: runner, otherwise: ClusterSetup())
         self.size = size
         self.glyphs = glyphs
-        preferences.isExport = true
+        preferences.chrome = .cast
         preferences.layout = .rows
         playback.isPlaying = true
         playback.isForecastShown = false

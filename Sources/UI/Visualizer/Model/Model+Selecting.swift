@@ -117,7 +117,7 @@ extension Model {
         -> Int
     {
         let last =
-            inside(of: pane).map { self.pane(of: view).lastOffset(in: $0) } ?? 0
+            inside(of: pane).map { self.pane(of: view).lastOffset($0) } ?? 0
         return min(max(0, min(offset, last) + change), last)
     }
 

@@ -2,6 +2,7 @@ import Debugger
 import Localization
 import Narrators
 import RaftSim
+import Scenes
 import SideViews
 import TerminalUI
 
@@ -124,6 +125,7 @@ package struct Model: Sendable {
 
     package var history: History { _read { yield player.history } }
     package var world: Simulation { _read { yield player.world } }
+    var chrome: Chrome { preferences.chrome }
     var latest: EventList { _read { yield player.latest } }
     var timeline: Timeline { _read { yield player.timeline } }
 
@@ -149,7 +151,7 @@ package struct Model: Sendable {
     mutating func findSubject() {
         player.findSubject()
         let isAtPage: Bool =
-            lessonState.exportedPage != nil
+            chrome.captionBeside != nil
             || isOnScript && lessonState.presentation?.isAtStop == true
         if isAtPage, let subject = player.subject, subject.news == nil { player.ignoreSubject() }
     }
@@ -159,7 +161,7 @@ package struct Model: Sendable {
     mutating func updateForecast() {
         if !playback.isPlaying {
             findSubject()
-        } else if !preferences.isExport {
+        } else if chrome.hasCommentary {
             player.followCursor()
         }
         let isTall = size.height >= 30 || selection.isZoomed
@@ -276,6 +278,9 @@ package struct Model: Sendable {
     package mutating func clearNotice() { input.notice = nil }
 
     // MARK: Recording
+
+    /// Records everything up to the present moment, with a digest.
+    package mutating func recordProgress() { runner.noteProgress(now: true) }
 
     /// Returns the script lines recorded since the last call.
     package mutating func takeRecord() -> [String] {

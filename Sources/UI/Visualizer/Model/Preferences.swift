@@ -30,11 +30,8 @@ package struct Preferences: Sendable {
     var hasFullLegend = false
     /// False with `--no-record`.
     package var keepsRecordings = true
-    /// Whether the screen is drawn for a reader, who has no keys and only one branch.
-    var isExport = false
-    /// Whether the frame is a figure in an article, where nothing plays.
-    var isFigure = false
-    /// Nil unless the frame is one of a film, which has no keys, status words or History.
+    package var chrome = Chrome.interactive
+    /// The layout of a film, which has no History; nil for any other screen.
     package var film: FilmLook?
     /// The rows that a film's captions take below its large headline.
     package var filmCaptionRows = 0
@@ -46,8 +43,7 @@ package struct Preferences: Sendable {
     package var usesMouse: Bool? = true
     /// Whether the theme follows the terminal's background, because the user has not chosen one.
     package var followsBackground = false
-    /// Whether there is a clipboard that copied text may reach.
-    var takesClipboard = true
+    package var host = HostAbilities()
     /// Lessons and troubleshooting topics that help searches besides the program's own texts.
     package var library = HelpLibrary() {
         didSet { helpIndex = nil }
@@ -61,7 +57,7 @@ package struct Preferences: Sendable {
         self.themes = themes
     }
 
-    var showsKeys: Bool { showsHints && !isExport }
+    var showsKeys: Bool { showsHints && chrome.namesKeys }
 
     /// Searches the help. This is done once for each question, not for each frame.
     mutating func searchHelp(for question: String, _ l10n: Localizer) {

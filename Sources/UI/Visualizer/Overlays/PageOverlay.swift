@@ -46,7 +46,7 @@ struct PageOverlay: Overlay {
 
     private func view(_ model: Model) -> PageView {
         PageView(
-            page: page, offset: offset, l10n: model.l10n, namesKeys: !model.preferences.isExport)
+            page: page, offset: offset, l10n: model.l10n, namesKeys: model.chrome.namesKeys)
     }
 }
 

@@ -80,7 +80,7 @@ package enum Arrangement: String, Sendable, CaseIterable {
     {
         typealias Slot = ScreenLayout.Slot
         let titleAndLine = 2
-        guard hasColumns, pane != .time, !needs.isFigure, rect.height >= titleAndLine else {
+        guard hasColumns, pane != .time, needs.hasFixedHeight, rect.height >= titleAndLine else {
             return []
         }
         let diagramWidth: Int = needs.sideDiagram?.width ?? 0

@@ -42,7 +42,7 @@ struct BottomLine: View, ModelLocalizing {
     private var hints: Hints {
         if isOpening, !model.input.hasReceivedKey { return .actions([.quit]) }
         for mode in model.activeModes {
-            if let hints = mode.hints(in: model) { return hints }
+            if let hints = mode.hints(model) { return hints }
         }
         return .actions([])
     }

@@ -18,14 +18,14 @@ struct ClockView: View, ModelLocalizing {
     /// The columns that other text in its row has to leave. They are the same while playing, so
     /// that pausing moves nothing.
     var reservedColumns: Int {
-        let label: String = page ?? (model.preferences.isExport ? "" : say("status.pausedClock"))
+        let label: String = page ?? (model.chrome.showsPause ? say("status.pausedClock") : "")
         let blanks = 4
         return TextMetrics.width(label + time, glyphs: model.glyphs) + blanks
     }
 
     private var line: StyledLine {
         var line = StyledLine()
-        let isPaused: Bool = !model.playback.isPlaying && !model.preferences.isExport
+        let isPaused: Bool = !model.playback.isPlaying && model.chrome.showsPause
         if let page {
             line.append("\(page)  ", .text, .bold)
         } else if isPaused {
@@ -38,7 +38,7 @@ struct ClockView: View, ModelLocalizing {
     private var time: String { l10n.time(model.pictured.world.now) }
 
     private var page: String? {
-        guard !model.preferences.isFigure else { return nil }
+        guard model.chrome.hasClock else { return nil }
         if let presentation = model.lessonState.presentation { return presentation.pageLabel(l10n) }
         return model.lessonState.shownTour.map {
             say("caption.stop", ["stop": $0.stepIndex + 1, "stops": $0.steps.count])

@@ -25,7 +25,7 @@ struct HeadlineView: View {
             return CaptionView(model: model).render(in: rect, on: &buffer)
         }
         // A page with its own headline may end with actions that only prepare the next one.
-        if model.lessonState.exportedPage != nil, let own = model.focusedPage?.focus.headline {
+        if model.chrome.captionBeside != nil, let own = model.focusedPage?.focus.headline {
             let row: Rect = rect.row(0).dropLast(columns: clockColumns)
             return buffer.write(" \(own)", .text, .bold, in: row)
         }
@@ -68,10 +68,10 @@ struct HeadlineView: View {
     /// Below an exported caption, old news would seem to be about it. Below a question, any
     /// headline may give away the answer. A finding would be told twice.
     private var misleadsReader: Bool {
-        switch model.lessonState.exportedPage {
+        switch model.chrome.captionBeside {
         case nil: false
         case .question, .finding: true
-        case .caption: model.headlineSubject == .earlierStep
+        case .statement: model.headlineSubject == .earlierStep
         }
     }
 

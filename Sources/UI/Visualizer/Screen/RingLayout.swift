@@ -31,7 +31,7 @@ struct RingLayout {
         let name: PaneName? = Self.openPane(needs)
         guard !needs.isZoomed || needs.focus == .nodes else { return nil }
         // A figure has rows to spare, so its pane is below the ring.
-        let isBelow: Bool = needs.isFigure
+        let isBelow: Bool = !needs.hasFixedHeight
         let rows: Int = isBelow ? max(Self.figureRows, 3 * needs.nodes + 5) : body.height
         area = body.prefix(rows: rows)
         let hasPaneBeside: Bool = name != nil && !isBelow

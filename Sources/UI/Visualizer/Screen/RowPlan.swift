@@ -48,7 +48,7 @@ struct RowPlan {
             let withoutWalls: Int = below + needs.groups - 1
             rowsAboveTable = max(0, min(below - (isForTimeline ? 1 : 0), (withoutWalls - 1) / 2))
         }
-        guard metrics.lines == usualLines, !budget.isTableAlone, !needs.isFigure else { return }
+        guard metrics.lines == usualLines, !budget.isTableAlone, needs.hasFixedHeight else { return }
 
         let spare: Int = budget.spareRows(lines: usualLines) - (hasStatus ? 0 : 1)
         if isStill, spare > 0, budget.hasLargeNodes(lines: usualLines) {
@@ -137,7 +137,7 @@ private struct RowBudget {
     private var mostLines: Int {
         let isWide: Bool = screen.width >= Self.columnsForLargeNodes || arrangement == .hall
         // A figure has no window to fill.
-        guard isWide, !needs.isFigure else {
+        guard isWide, needs.hasFixedHeight else {
             return min(arrangement.maxLines, NodeTableMetrics.edgedLines)
         }
         guard screen.width < Self.wideScreen else { return arrangement.maxLines }

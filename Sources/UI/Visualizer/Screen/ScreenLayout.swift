@@ -75,7 +75,7 @@ package struct ScreenLayout: Sendable {
         let frame: Rect = screen.withinMargins
         let nothing: Rect = frame.prefix(rows: 0)
         let hasTabs: Bool = arrangement == .onePane
-        let hasCaptions: Bool = needs.captionRows > 0 && !needs.isTour && !needs.isFigure
+        let hasCaptions: Bool = needs.captionRows > 0 && !needs.isTour && needs.hasFixedHeight
         let isHall: Bool = arrangement == .hall
         let isPlainFilm: Bool = needs.film == .plain
         let hasLetters: Bool = isHall && !isPlainFilm

@@ -27,8 +27,8 @@ struct ScreenNeeds {
     var isActionListOpen = false
     /// Whether anything has happened. Until then, the timeline's rows stay blank.
     var hasEvents = true
-    /// Whether it is for a figure, which can have as many rows as it needs.
-    var isFigure = false
+    /// False for a figure, which can have as many rows as it needs.
+    var hasFixedHeight = true
     var film: FilmLook?
     /// Whether a focused page has the timeline; nil without one.
     var wantsTimeline: Bool?
@@ -72,7 +72,7 @@ extension ScreenNeeds {
         self.page = page?.focus
         // A film keeps the rows of its focused pages in between them.
         let hasFocus: Bool =
-            model.preferences.isExport ? model.lessonState.lastFocus != nil : page != nil
+            model.chrome.hasAudience ? model.lessonState.lastFocus != nil : page != nil
         isLesson = model.isPresenting || hasFocus
         isTour = model.lessonState.tour != nil
         hasViewNames = ViewNames.areOffered(in: screen, model)
@@ -81,8 +81,8 @@ extension ScreenNeeds {
         isHistoryReplaced = mayHaveCard || isActionListOpen || !model.filter.isEmpty
         isHistoryDetailed = model.playback.detail > .story
         hasEvents = model.history.tipMoves > 0
-        isFigure = model.preferences.isFigure
-        wantsTimeline = page?.shows(.timeline) ?? (isFigure || isTour ? false : nil)
+        hasFixedHeight = model.chrome.hasFixedHeight
+        wantsTimeline = page?.shows(.timeline) ?? (!hasFixedHeight || isTour ? false : nil)
         wantsRing = model.wantsRing
         side = model.selection.side
         sideDiagram = model.selection.side.diagramSize(in: model.world)

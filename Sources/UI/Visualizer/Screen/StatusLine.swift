@@ -41,7 +41,7 @@ struct StatusLine: ModelLocalizing {
         room = layout.status.inset(columns: 1).dropLast(columns: clock)
             .dropFirst(
                 columns: isHall ? Self.columnsForKeys : Self.columnsForHeadline(model, layout))
-        guard !model.preferences.isFigure, model.preferences.film == nil else {
+        guard model.chrome.hasFullStatus else {
             // A reader needs only what a caption may refer to.
             let hasWords: Bool =
                 model.preferences.hasHeadlines && layout.captions.y != layout.status.y
@@ -151,7 +151,7 @@ struct StatusLine: ModelLocalizing {
         guard model.focusedPage == nil else { return [] }
         let world = model.world
         var parts: [Part] = []
-        let isOwnSession: Bool = !model.isPresenting && !model.preferences.isExport
+        let isOwnSession: Bool = !model.isPresenting && model.chrome.showsSession
         if isOwnSession, model.isRecording {
             parts.append(Part(forms: [say("status.recording")], place: .recording, isMinor: true))
         }
@@ -210,7 +210,7 @@ struct StatusLine: ModelLocalizing {
         var parts: [Part] = []
         // A recording's other branches are its author's drafts.
         let presentsRecording: Bool = model.isOnScript && model.lessonState.script?.isLinear == true
-        if history.branches.count > 1, !model.preferences.isExport, model.focusedPage == nil,
+        if history.branches.count > 1, model.chrome.showsSession, model.focusedPage == nil,
             history.current != model.lessonState.tourBranch, !presentsRecording
         {
             let name = TextMetrics.truncated(history.branch.name, columns: 20, glyphs: model.glyphs)

@@ -63,7 +63,7 @@ extension Model {
 
     /// Marks the captions that were written for another branch. `export` warns of them instead.
     func markingUnchecked(_ pieces: [CaptionView.Piece]) -> [CaptionView.Piece] {
-        guard !preferences.isExport, runner.narration.contains(where: \.isUnchecked) else {
+        guard chrome.showsSession, runner.narration.contains(where: \.isUnchecked) else {
             return pieces
         }
         let passed = runner.narrationHere.filter {

@@ -38,7 +38,7 @@ struct AttachScreen {
         } catch {
             throw reportError(error.message)
         }
-        try model.offerLibrary()
+        model.offerLibrary()
         try appearance.show(model)
     }
 

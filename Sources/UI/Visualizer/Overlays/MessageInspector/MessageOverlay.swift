@@ -56,6 +56,6 @@ struct MessageOverlay: Overlay {
     private func view(_ model: Model) -> InspectorView {
         InspectorView(
             inspection: page, offset: offset, l10n: model.l10n,
-            namesKeys: !model.preferences.isExport)
+            namesKeys: model.chrome.namesKeys)
     }
 }

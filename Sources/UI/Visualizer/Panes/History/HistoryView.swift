@@ -257,7 +257,7 @@ enum HistoryLine: Hashable {
         let anchor: Int? = model.selectedRow ?? model.player.headlineRow
         let end = min(rows.count, (anchor.flatMap(rows.offset) ?? rows.count) + height)
         // An audience sees the events. Actions and captions appear once a line is selected.
-        let isWatched = model.lessonState.presentation != nil || model.preferences.isExport
+        let isWatched = model.lessonState.presentation != nil || model.chrome.hasAudience
         let isFocused =
             model.selection.focus == .history && (!isWatched || self.selected(in: model) != nil)
         let lines = lines(

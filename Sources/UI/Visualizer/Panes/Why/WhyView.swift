@@ -130,7 +130,7 @@ struct WhyView: View, ModelLocalizing {
     }
 
     func hint(_ offers: [(key: String, act: String)]) -> [WhyParagraph] {
-        guard !model.preferences.isExport else { return [] }
+        guard model.chrome.namesKeys else { return [] }
         let text =
             say("why.try") + " " + offers.map { "\($0.key) \($0.act)" }.joined(separator: ", ")
         return offers.isEmpty ? [] : [WhyParagraph(text, .hint, rank: 8, startsGroup: true)]

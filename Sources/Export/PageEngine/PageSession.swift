@@ -1,0 +1,91 @@
+/// An open screen or linear mode, and what the page has to know about it.
+final class PageSession {
+    private let terminal: PageTerminal
+    private let recordings: PageRecordings
+    /// Exactly one of the two exists.
+    private var screen: App<PageTerminal>?
+    private var linear: LinearApp?
+    /// The lines of linear mode that the page has not got yet.
+    private var lines: [String] = []
+    private var lastTurn: Microseconds = PageSession.now()
+
+    /// Milliseconds between the updates of linear mode while it plays.
+    private static let linearInterval = 50
+
+    private static func now() -> Microseconds { Microseconds(host_clock() * 1000) }
+
+    init(_ model: Model, isLinear: Bool, terminal: PageTerminal, recordings: PageRecordings) {
+        self.terminal = terminal
+        self.recordings = recordings
+        if isLinear {
+            linear = LinearApp(model: model, isLive: true)
+            lines = linear?.open() ?? []
+        } else {
+            screen = App(
+                model: model, terminal: terminal, clock: PageSession.now,
+                write: { chunk in
+                    recordings.append(chunk)
+                    return nil
+                })
+            screen?.begin()
+        }
+    }
+
+    var model: Model { screen?.model ?? linear?.model ?? Model() }
+
+    func turn() {
+        terminal.hasDrawn = false
+        screen?.turn()
+        guard linear != nil else { return }
+        terminal.keys = []
+        let elapsed: Microseconds = Self.now() - lastTurn
+        lastTurn += elapsed
+        lines += linear?.elapse(microseconds: Int(clamping: elapsed)) ?? []
+    }
+
+    func answer(_ line: String) {
+        lines += linear?.answer(line) ?? []
+        lastTurn = Self.now()
+    }
+
+    func save() {
+        screen?.model.recordProgress()
+        linear?.model.recordProgress()
+    }
+
+    func writeState(to json: inout JSONText) {
+        let chunks: [RecordingChunk]? =
+            screen?.model.takeRecordingChunks() ?? linear?.takeRecordingChunks()
+        for chunk in chunks ?? [] { recordings.append(chunk) }
+        let model: Model = model
+        json.array("recorded", of: recordings.takeUnsent()) { json, part in
+            json.object { json in
+                json.field("id", part.id)
+                json.field("text", part.text)
+            }
+        }
+        json.field("id", recordings.current)
+        json.field("hasWork", recordings.withWork.contains(recordings.current))
+        json.field("moment", model.moment.description)
+        json.field("hasGoals", model.hasGoals)
+        json.field("isSolved", model.hasSolvedExercise)
+        json.field("mayLink", model.world.source == .simulated)
+        json.field("isTyping", model.input.isTyping)
+        json.field("isPlaying", model.playback.isPlaying)
+        json.field("hasQuit", model.hasQuit)
+        if let wait, !model.hasQuit { json.field("wait", wait) }
+        if let lesson = model.lessonState.lessonName { json.field("lesson", lesson) }
+        if let text = terminal.copied.take() { json.field("copied", text) }
+        if linear != nil { json.array("lines", of: lines) { $0.value($1) } }
+        lines = []
+        json.object("clusters") { json in
+            for (index, text) in terminal.clusters { json.field("\(index)", text) }
+        }
+    }
+
+    /// Milliseconds until the next turn; nil if only input leads to one.
+    private var wait: Int? {
+        if linear?.isPlaying == true { return Self.linearInterval }
+        return terminal.keys.isEmpty ? screen?.wait : 0
+    }
+}

@@ -1,0 +1,73 @@
+/// A terminal in a web page. It never waits: the page asks for each turn of the main loop.
+final class PageTerminal: Terminal {
+    var size = Size(width: 80, height: 24)
+    let glyphs = Glyphs.unicode
+    let depth = ColorDepth.trueColor
+    /// The input that the main loop has not read yet.
+    var keys: [Key] = []
+    /// The text that the page has to put on the clipboard.
+    var copied: String?
+    /// Whether this turn has drawn a frame, after which any wait is a pause in an animation.
+    var hasDrawn = false
+    /// The cells of the last frame that have combining marks, which four numbers cannot hold.
+    private(set) var clusters: [(index: Int, text: String)] = []
+    private var theme = Theme.plain
+
+    func show(_ theme: Theme) { self.theme = theme.fitted(to: nil) }
+    func suspend() {}
+    func copy(_ text: String) { copied = text }
+    func pendingKey() -> Key? { keys.isEmpty ? nil : keys.removeFirst() }
+
+    func nextKey(timeout milliseconds: Int?) -> Key? {
+        if hasDrawn, keys.isEmpty { host_pause(Int32(milliseconds ?? 0)) }
+        return pendingKey()
+    }
+
+    func draw(_ buffer: ScreenBuffer, cursor: Point?) {
+        var numbers: [UInt32] = []
+        numbers.reserveCapacity(4 * buffer.cells.count)
+        clusters = []
+        var last: Cell?
+        var look = Look()
+        for cell in buffer.cells {
+            if last?.hasStyle(of: cell) != true {
+                look = self.look(of: cell)
+                last = cell
+            }
+            if cell.firstMark != "\0" {
+                clusters.append((numbers.count / 4, ""))
+                cell.write(to: &clusters[clusters.count - 1].text)
+            }
+            numbers.append(cell.scalar.value)
+            numbers.append(look.foreground)
+            numbers.append(look.background)
+            numbers.append(look.modifiers | UInt32(cell.width) << 8)
+        }
+        let index: Int = cursor.map { $0.y * buffer.size.width + $0.x } ?? -1
+        host_draw(numbers, Int32(buffer.size.width), Int32(buffer.size.height), Int32(index))
+        hasDrawn = true
+    }
+
+    private struct Look {
+        var foreground: UInt32 = 0
+        var background: UInt32 = 0
+        var modifiers: UInt32 = 0
+    }
+
+    private func look(of cell: Cell) -> Look {
+        let style: Style = theme.style(of: cell, depth: depth)
+        let ink: UInt32 = style.foreground?.packed ?? theme.paper.text.packed ?? 0
+        let paper: UInt32 = style.background?.packed ?? theme.paper.background.packed ?? 0
+        let isReversed: Bool = style.modifiers.contains(.reversed)
+        return Look(
+            foreground: isReversed ? paper : ink, background: isReversed ? ink : paper,
+            modifiers: UInt32(style.modifiers.subtracting(.reversed).rawValue))
+    }
+}
+
+extension Color {
+    /// As 0xRRGGBB.
+    fileprivate var packed: UInt32? {
+        components.map { UInt32($0.red << 16 | $0.green << 8 | $0.blue) }
+    }
+}
