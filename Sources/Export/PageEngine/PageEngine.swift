@@ -40,7 +40,8 @@ final class PageEngine {
             if word(0) == "line" { session?.answer(word(1)) }
             if word(0) == "save" { session?.save() }
             session?.writeState(to: &json)
-        case "shape": if let scalar = Unicode.Scalar(number(1)) { writeShape(of: scalar, to: &json) }
+        case "shape":
+            if let scalar = Unicode.Scalar(number(1)) { writeShape(of: scalar, to: &json) }
         case "begin": testRunner = SessionRunner()
         case "events": writeEvents(of: word(1), to: &json)
         default: preconditionFailure()

@@ -79,7 +79,8 @@ struct PageOpening {
             walkthrough = try Walkthrough(session, isRecorded: true, limits: limits)
         } catch {
             // A recording that fails is damaged, but a script may fail on purpose.
-            let isWorthInspecting: Bool = moment.isEmpty && !session.isRecorded && !error.isOverLimit
+            let isWorthInspecting: Bool =
+                moment.isEmpty && !session.isRecorded && !error.isOverLimit
             guard isWorthInspecting, let model = Model(failing: session, limits, name: name, l10n)
             else { throw refusal(error) }
             return model

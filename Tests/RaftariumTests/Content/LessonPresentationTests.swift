@@ -1,5 +1,5 @@
-import RaftSim
 import ContentLibrary
+import RaftSim
 import TerminalUI
 import TestSupport
 import Testing

@@ -1,4 +1,3 @@
-@testable import SideViews
 import ContentLibrary
 import Narrators
 import RaftSim
@@ -7,6 +6,7 @@ import Testing
 
 @testable import Debugger
 @testable import Scenes
+@testable import SideViews
 @testable import Visualizer
 @testable import raftarium
 

@@ -423,6 +423,10 @@ struct WhatIfTests {
 
 extension Model {
     fileprivate var comparisonNotes: [String]? {
-        if let sides = input.overlay?.unwrapped(as: ComparisonOverlay.self)?.sides { sides.notes } else { nil }
+        if let sides = input.overlay?.unwrapped(as: ComparisonOverlay.self)?.sides {
+            sides.notes
+        } else {
+            nil
+        }
     }
 }

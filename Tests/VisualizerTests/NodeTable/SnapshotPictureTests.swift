@@ -202,7 +202,8 @@ struct SnapshotPictureTests {
             puts + "run until n1.commit == 10\nrun 0.5ms\ncrash n1 keep=9", showing: .snapshots,
             cluster: "nodes=3 rules=tinykv gc-limit=3")
         #expect(
-            model.pane(of: .snapshots).spoken().contains("Stage delete at n1, stopped: n1 is down."))
+            model.pane(of: .snapshots).spoken().contains("Stage delete at n1, stopped: n1 is down.")
+        )
     }
 
     @Test("the Snapshots view keeps the last results")

@@ -31,7 +31,8 @@ struct DiskViewTests {
             "data x=1 │ lost", "RaftApplyState AppliedIndex 7 │ lost",
             "kvWB ✓ survived ┐┌ kvWB ✗ torn, lost ┐┌ kvWB ✗ lost", "put x=1 ││ put y=2 ││ put z=3",
             in: model)
-        #expect(model.pane(of: .disk).spoken().contains("kvWB, torn, lost: put y=2, AppliedIndex 8."))
+        #expect(
+            model.pane(of: .disk).spoken().contains("kvWB, torn, lost: put y=2, AppliedIndex 8."))
     }
 
     @Test("a crash's batches last until the disk is used again", arguments: ["restart", "wipe"])

@@ -1,4 +1,3 @@
-@testable import SideViews
 import Narrators
 import RaftSim
 import TerminalUI
@@ -6,6 +5,7 @@ import TestSupport
 import Testing
 
 @testable import Scenes
+@testable import SideViews
 @testable import Visualizer
 
 @Suite("The network views")

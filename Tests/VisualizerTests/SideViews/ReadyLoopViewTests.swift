@@ -1,10 +1,10 @@
 import Narrators
-import TestSupport
-@testable import SideViews
 import RaftSim
 import TerminalUI
+import TestSupport
 import Testing
 
+@testable import SideViews
 @testable import Visualizer
 
 @Suite("The Ready loop view")

@@ -394,7 +394,9 @@ struct ActionFixture: Sendable {
     }
 
     private static func isInspected(_ before: Model, _ after: Model) -> Bool {
-        guard let page = after.input.overlay?.unwrapped(as: MessageOverlay.self)?.page else { return false }
+        guard let page = after.input.overlay?.unwrapped(as: MessageOverlay.self)?.page else {
+            return false
+        }
         return page.number == before.selection.message
     }
 

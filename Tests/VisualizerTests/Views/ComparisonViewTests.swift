@@ -13,7 +13,9 @@ struct ComparisonViewTests {
     }
 
     private func sides(_ model: Model) -> ComparisonViewModel? {
-        guard let sides = model.input.overlay?.unwrapped(as: ComparisonOverlay.self)?.sides else { return nil }
+        guard let sides = model.input.overlay?.unwrapped(as: ComparisonOverlay.self)?.sides else {
+            return nil
+        }
         return sides
     }
 

@@ -27,7 +27,11 @@ struct Figure2Tests {
     }
 
     private func inspected(_ model: Model) -> Int? {
-        if let page = model.input.overlay?.unwrapped(as: MessageOverlay.self)?.page { page.number } else { nil }
+        if let page = model.input.overlay?.unwrapped(as: MessageOverlay.self)?.page {
+            page.number
+        } else {
+            nil
+        }
     }
 
     @Test("the card of a leader, a follower and a crashed node names every state variable")

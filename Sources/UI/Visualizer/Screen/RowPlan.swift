@@ -48,7 +48,9 @@ struct RowPlan {
             let withoutWalls: Int = below + needs.groups - 1
             rowsAboveTable = max(0, min(below - (isForTimeline ? 1 : 0), (withoutWalls - 1) / 2))
         }
-        guard metrics.lines == usualLines, !budget.isTableAlone, needs.hasFixedHeight else { return }
+        guard metrics.lines == usualLines, !budget.isTableAlone, needs.hasFixedHeight else {
+            return
+        }
 
         let spare: Int = budget.spareRows(lines: usualLines) - (hasStatus ? 0 : 1)
         if isStill, spare > 0, budget.hasLargeNodes(lines: usualLines) {
