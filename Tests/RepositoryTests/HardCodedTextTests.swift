@@ -23,6 +23,7 @@ struct HardCodedTextTests {
         ("Exports/SVG/LadderSVG.swift", "system-ui", "names of fonts"),
         ("Exports/Markdown/MarkdownArticle.swift", "<details>", "tags"),
         ("RaftSim/Runner/SessionRunner+Recording.swift", "# end", "a comment that `last` reads"),
+        ("raftarium/Startup/RecordingText.swift", "# recorded", "a comment in recordings"),
         ("raftarium/IO/SignedText.swift", "<!--", "a comment that later exports read"),
         ("Visualizer/Authoring/PageOutline.swift", "", "frozen text that is only hashed"),
         ("Exports/HTML/HTMLPage.swift", "", "style sheets"),

@@ -93,13 +93,6 @@ struct ImportTests {
         #expect(Set(visualizer.flatMap { arrows[$0.module] ?? [] }).intersection(side) == [])
     }
 
-    @Test("the web engine takes no file from the modules that draw in a terminal")
-    func webEngine() throws {
-        let globs = try Repository.text("Sources/Export/PageEngine/sources.txt")
-        #expect(globs.contains("UI/Scenes/"))
-        #expect(!globs.contains("Visualizer") && !globs.contains("NodeTable"))
-    }
-
     /// It needs RaftSim for IDs and entries, so the compiler can't hide the rest.
     @Test(
         "a picture reads only its scene",

@@ -11,7 +11,7 @@
 #ifndef SOURCES_DIGEST
 #define SOURCES_DIGEST ""
 #endif
-static const struct EmbeddedFile about_build[] = {{"digest of the sources", SOURCES_DIGEST}, {0}};
+static const struct EmbeddedFile about_build[] = {{"SourcesDigest", SOURCES_DIGEST}, {0}};
 
 static const struct EmbeddedFile *const lists[] = {
     embedded_languages, embedded_themes, embedded_page, embedded_lessons,
