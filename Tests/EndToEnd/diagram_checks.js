@@ -93,10 +93,17 @@ function* missedSubjects() {
   }
 }
 
+function* cutSideViews() {
+  const frame = $('side');
+  if (frame.scrollWidth > frame.clientWidth + TOLERANCE) yield 'the side view is cut off';
+}
+
 function problemsOfAllPages() {
   return moments.flatMap((_, place) => {
     read(place, { isJump: true, hasScroll: true });
-    const problems = [...illegibleTexts(), ...missingParts(article.transition.scene), ...missedSubjects()];
+    const problems = [
+      ...illegibleTexts(), ...missingParts(article.transition.scene), ...missedSubjects(), ...cutSideViews(),
+    ];
     return problems.map((problem) => `page ${place + 1}: ${problem}`);
   });
 }

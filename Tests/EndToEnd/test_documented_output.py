@@ -96,7 +96,7 @@ def test_site(program: Program, folder: Path) -> None:
         browser.resize(1280, 720)
         browser.emulate({"prefers-reduced-motion": "reduce"})
         browser.open(f"file://{folder}/a-partition.html#at=5")
-        browser.until_ready()
+        browser.until_article()
         assert "leader" in browser.text("#drawing").lower()
         if IS_UPDATING:
             picture = browser.call("Page.captureScreenshot")["data"]

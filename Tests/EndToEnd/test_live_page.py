@@ -1,367 +1,366 @@
-"""The page from `export --live`, in Chromium: a reader takes control of the cluster."""
+"""The program's screen in Chromium: the playground, and a page from `export --live`."""
 
-import re
+import base64
+import gzip
+import json
+import time
+from pathlib import Path
 
 import pytest
-from live_browser import LiveBrowser
-from support import wait_for, write
+from live_browser import PATIENCE, SCREEN, LiveBrowser, serving
+from support import write
 
 pytestmark = pytest.mark.usefixtures("page_engine")
 
-# Text that identifies the page's messages.
-N3_LEADS = "n3 leads term 1"
-N3_CRASHED = "n3, crashed"
-NEW_LEADER = "leader, term 2"
-N1_FOLLOWER = "n1, follower"
-CRASHES = "{} crashes"
-CLIENT_WAITS = "c1 waits"
-TIME_IS_UP = "Time is up"
-GOAL_REACHED = "Goal reached"
-TOUR_BUTTONS = ["Start the clock", "Send it x=1", "Crash n3"]
-TOUR_END = "x=1 is still in its log"
-WRONG_ENGINE = "does not match its script"
-
 STORY = """raftarium 1
-cluster nodes=5 seed=30
+cluster nodes=5 seed=30 engine=11
+# A private remark.
 run 1s
 say "n3 leads."
 client c1 put x 1
-step 1
-say "A client asks."
-"""
-CATCH_UP = """raftarium 1
-cluster nodes=3 seed=30
-say "Before."
-crash n3
-campaign n1
-run 50ms
-propose n1 put x 1
-run 50ms
-compact n1 2
-restart n3
-run 200ms
-say "After."
-"""
-ELECTION = """raftarium 1
-cluster nodes=3 seed=30
-campaign n1
 run 3ms
-say "n1 asks for votes."
+set loss=10%
+say "A client asks."
+run 100ms
+say "The write is done."
+branch "other" from "main" at 200
+crash n3
 run 1s
+say "Another node leads."
 """
 EXERCISE = """raftarium 1
-cluster nodes=5 seed=30
+cluster nodes=5 seed=30 engine=11
 say "The reader starts before the task."
 run 1s
+mark "task"
+say "Get two leaders."
 forbid campaign
 goal leaders == 2 within 2s
 """
-
-
-class LivePage(LiveBrowser):
-    def __init__(self, program, file):
-        super().__init__()
-        self.program, self.file = program, file
-
-    def export(self, *arguments, script=""):
-        self.program.output("export", *arguments, "--live", self.file, input=script)
-
-    def visit(self, fragment=""):
-        self.open(f"file://{self.file}{fragment}")
-        self.until_ready()
+ATTACHED = r"""raftarium 1
+cluster nodes=1 seed=1 pace=observed engine=9
+observe 1 "0.000 ATTACH Mine\nSTAT S1 role=F term=0 vote=- log=..0 commit=0 applied=0"
+"""
+# A solution of EXERCISE, in the form in which the pages of version 1.3 saved one.
+SESSION_OF_1_3 = Path(__file__).with_name("session_1_3.json")
 
 
 @pytest.fixture(scope="module")
-def browser(program, module_folder):
-    with LivePage(program, module_folder / "page.html") as browser:
+def pages(program, module_folder):
+    program.output("export", "--live", module_folder / "playground.html")
+    for name, script in {"story": STORY, "exercise": EXERCISE}.items():
+        program.output("export", "-", "--live", module_folder / f"{name}.html", input=script)
+    return module_folder
+
+
+@pytest.fixture(scope="module")
+def host(pages):
+    with serving(pages) as address:
+        yield address
+
+
+@pytest.fixture(scope="module")
+def browser():
+    with LiveBrowser() as browser:
         yield browser
 
 
 @pytest.fixture
-def page(browser, module_folder):
-    """Also checks that the test caused no script error and no network request."""
+def page(browser, pages, host):
     browser.resize(1280, 800)
-    # Without animations, time jumps from one event to the next.
-    browser.emulate({"prefers-reduced-motion": "reduce"})
+    browser.emulate({"prefers-reduced-motion": "reduce", "prefers-color-scheme": "dark"})
     yield browser
     browser.forget_sessions()
-    browser.assert_clean(module_folder)
+    browser.assert_clean(pages, host)
 
 
 @pytest.fixture
-def story(page):
-    page.export("-", script=STORY)
+def playground(page, pages):
+    page.open(f"file://{pages}/playground.html")
+    page.until_running()
     return page
 
 
-def test_reader_crashes_the_leader_and_returns_to_the_story(story, program):
-    story.emulate({})
-    story.visit()
-    story.until_text("#said", N3_LEADS)
-    story.act(3, "crash n3")
-    story.until_text("#states", N3_CRASHED)
-    story.until_text("#states", NEW_LEADER)
-    story.until_text("#trail li", CRASHES.format("n3"))
-    script = story.copied_script()
-    assert "crash n3" in script
-    assert " check " in script
-    assert program.run("verify", "-", input=script).code == 0
-    story.press("Escape", "Escape")
-    story.until_text("#said", N3_LEADS)
-    story.run("$('later').click()")
-    story.until_text("#drawing", CLIENT_WAITS)
+def link_with(text):
+    return "#run=" + base64.urlsafe_b64encode(gzip.compress(text.encode())).decode().rstrip("=")
 
 
-def test_next_stops_where_the_terminal_does(page, program, folder):
-    script = "raftarium 1\ncluster nodes=5 seed=7\nstep 1\n"
-    page.export("-", script=script)
-    page.visit()
-    stops, rest = page.run("""(() => {
-        touching.engine.follow(data, data.stops.length - 1);
-        const live = new Live(touching.engine);
-        const steps = Array.from({ length: 9 }, () => (live.next(), live.view.step));
-        return [steps, live.rest];
-    })()""")
-    file = write(folder / "election.raft", script)
-    said = program.output("--linear", "--end", file, input="s\nsay\n" * 9)
-    assert stops == [int(step) for step in re.findall(r"> say\nNow: Step (\d+)", said)]
-    assert "idle" in rest
+def copied_link(page):
+    page.run("navigator.clipboard.write = () => Promise.reject(new Error('denied'))")
+    page.click("#link")
+    page.until("$('menu').open")
+    link = page.run("$('copy-text').value")
+    page.click("#close-menu")
+    return link
 
 
-def test_taking_over_at_any_scene_keeps_the_picture(page):
-    page.export("-", script=CATCH_UP)
-    page.visit()
-    pairs = page.run("""scenes.map((scene) => [
-        { ...scene, stop: 0 }, clusterAt({ stop: scene.stop, rules: data.ruleSet }).scene,
-    ])""")
-    assert len(pairs) > 10
-    for recorded, live in pairs:
-        assert live == recorded
-    assert [node["log"]["applied"] for node in pairs[-1][1]["nodes"]] == [2] * 3
+def test_playground_fills_the_window_and_follows_it(playground):
+    def brightness():
+        return playground.run("$('cells').getContext('2d').getImageData(0, 0, 1, 1).data[0]")
+
+    assert any("⠀" < sign <= "⣿" for sign in playground.screen()), "no ring"
+    assert brightness() < 64
+    playground.emulate({"prefers-color-scheme": "light"})
+    playground.resize(900, 600)
+    playground.until(f"{SCREEN}.display.shown.columns === 100")
+    playground.until("$('cells').getContext('2d').getImageData(0, 0, 1, 1).data[0] > 192")
+    box = playground.bounds("#cells")
+    assert box["right"] == 900 and 580 < box["bottom"] <= 600
+    assert playground.run("$('link').hidden")
 
 
-def test_every_action_on_a_node_records_its_command(story):
-    story.visit()
-    commands = ["cut n1 n2", "heal n1 n2", "isolate n1", "heal n1", "crash n1", "restart n1"]
-    commands += ["freeze n1", "thaw n1", "campaign n1"]
-    for command in commands:
-        story.act(1, command)
-    story.act(3, "propose n3 put x 1")
-    assert story.commands() == [*commands, "propose n3 put x 1"]
+def test_election_is_debugged_and_its_recording_verifies(playground, program, folder):
+    playground.enter("cluster nodes=3 seed=7")
+    playground.press("A", "s", "s")
+    playground.until_screen("Nobody wins term 1")
+    playground.press("w")
+    playground.until_screen("Why")
+    playground.press("Escape", "=", "-")
+    playground.until_screen("n2 wins term 1")
+    assert program.run("verify", playground.download(folder)).code == 0
 
 
-def test_examining_a_node_changes_nothing_and_follows_the_story(story):
-    story.visit()
-    story.examine(3)
-    story.until_text("#fields", "nextIndex n1:2 n2:2 n4:2 n5:2")
-    story.until_text("#fields", "matchIndex n1:1 n2:1 n4:1 n5:1")
-    story.click("#later")
-    story.until_text("#count", "2 of 2")
-    assert story.run("article.live === null && !$('inspector').hidden")
+def test_paused_page_sets_no_timer(playground):
+    playground.press(" ")
+    playground.until_screen("leader")
+    playground.press(" ")
+    playground.until(f"{SCREEN}.loop.state.wait === undefined", seconds=30)
+    playground.run("window.calls = 0; setTimeout = requestAnimationFrame = () => calls++")
+    time.sleep(1)
+    assert playground.run("calls") == 0
 
 
-def test_message_in_the_story_can_be_examined_and_dropped(page):
-    page.export("-", script=ELECTION)
-    page.visit()
-    page.click("#drawing .pill")
-    page.until_text("#subject", "RequestVote from n1")
-    page.until_text("#fields", "lastLogIndex 0")
-    page.click("#actions [value^=drop]")
-    page.until_text("#subject", "not in flight")
-    assert page.run("newsInFlight(article.live.scene).length") == 1
+def test_reload_continues_at_the_same_moment(playground):
+    playground.enter("run 1s")
+    playground.press("x", "s", "s", "S")
+    before = playground.open_session()
+    playground.reload()
+    assert playground.open_session()["moment"] == before["moment"]
+    playground.enter("isolate n1")
+    [recording] = playground.saved_recordings()
+    assert "crash" in recording and "isolate n1" in recording
 
 
-def test_sessions_survive_the_story_a_second_attempt_and_a_reload(story):
-    story.visit()
-    story.act(3, "crash n3")
-    story.until_text("#rest.shown", "idle")
-    first = story.copied_script()
-    story.click("#take")
-    story.until_text("#said", N3_LEADS)
-    story.enter("freeze n2")
-    second = story.copied_script()
-    story.reload()
-    assert story.copied_script() == second != first
-    story.click("#sessions summary")
-    story.click("#sessions button")
-    assert story.copied_script() == first
-    story.run("while (article.live.view.kept) turn(-1)")
-    story.until_text("#states", "n3, leader")
+def test_escape_cancels_a_long_command_and_keeps_the_session(playground):
+    playground.enter("crash n1")
+    playground.press(*":run 90000s", "Enter")
+    playground.until_screen("esc")
+    playground.until(f"{SCREEN}.loop.program.isBusy")
+    playground.press("Escape")
+    playground.until_text("#notice", "Canceled")
+    playground.press("Escape")
+    playground.until_running()
+    playground.enter("crash n2")
+    [recording] = playground.saved_recordings()
+    assert "crash n1" in recording and "crash n2" in recording
 
 
-def test_examining_a_moving_picture_stays_in_the_lesson(page):
-    page.emulate({})
-    page.export("-", script=CATCH_UP)
-    page.visit()
-    assert page.run("turn(1); const moves = article.isMoving; examine({ node: 1 }); moves")
-    assert page.text("#count") == "2 of 2"
+def test_trap_keeps_the_session(playground):
+    playground.enter("crash n1")
+    playground.run(f"{SCREEN}.loop.send(['no such request'])")
+    playground.until_text("#notice", "Your session is back")
+    assert "crash n1" in playground.open_session()["recording"]
 
 
-def test_solution_survives_a_new_caption_and_can_be_downloaded_after_a_new_seed(page):
-    page.export("-", script=EXERCISE)
-    page.visit()
-    for command in ("isolate n3", "run 1s"):
-        page.enter(command)
-    solution = page.copied_script()
-    page.export("-", script=EXERCISE.replace("run 1s", 'run 500ms\nsay "A hint."\nrun 500ms'))
+def test_link_opens_the_same_moment_and_replaces_no_session(page, host):
+    page.open(f"{host}playground.html")
+    page.until_running()
+    page.enter("run 1s")
+    page.press("x", "s", "s", "S")
+    shared, link = page.open_session(), copied_link(page)
+    page.enter("isolate n1")
+    [own] = page.saved_recordings()
+    page.open(link)
+    assert page.open_session()["moment"] == shared["moment"]
+    page.enter("isolate n2")
     page.reload()
-    page.until_text("#goal", GOAL_REACHED)
-    page.run("takeOrLeave()")
-    page.enter("crash n1")
-    page.export("-", script=EXERCISE.replace("seed=30", "seed=31"))
-    page.reload()
-    page.until_text("#notice", "can't be resumed")
-    assert page.copied_script() == solution
+    assert "isolate n2" in page.open_session()["recording"]
+    assert page.saved_recordings()[1:] == [own]
 
 
-def test_sessions_of_version_0_9_are_resumed_or_else_downloaded(story, folder):
-    story.visit()
-    story.run("""(() => {
-        const { cluster, lines, places } = data.live;
-        const [step, time] = data.stops[stopOf(0)];
-        const prefixes = { 'crash n1': storagePrefix(cluster, lines, places), 'crash n2': 'raftarium/0/' };
-        for (const [id, prefix] of Object.entries(prefixes)) {
-          localStorage.setItem(prefix + id, JSON.stringify({
-            id, at: 0, stop: stopOf(0), rules: data.ruleSet, journal: [{ step, time, line: id }],
-            position: { step, time, page: null }, trail: [], kept: 1, savedAt: 1,
-          }));
-        }
+def test_long_run_is_offered_as_a_download(page, host, folder):
+    marks = "".join(f'mark "{hash(str(number))}"\n' for number in range(1500))
+    page.open(f"{host}playground.html")
+    page.drop(write(folder / "long.raft", f"raftarium 1\ncluster nodes=3\n{marks}"))
+    page.until(f"{SCREEN}.session?.title === 'long.raft'", seconds=PATIENCE)
+    page.click("#link")
+    page.until_text("#notice", "too long for a link")
+
+
+BAD_LINKS = {
+    "cut": (link_with(f"end\n\n{STORY}")[:-9], "damaged"),
+    "no base64": ("#run=%%%", "damaged"),
+    "bomb": (link_with("end\n\n" + "#" * 5_000_000), "4 MiB"),
+    "larger bomb": (link_with("#" * 100_000_000), "damaged"),
+    "markup": (link_with('end\n\nraftarium 1\ncluster nodes=1\nswitch "<img src=x>"\n'), "<img"),
+    "endless": (link_with("end\n\nraftarium 1\ncluster nodes=5\nrun 900000s\n"), "can't be opened"),
+}
+
+
+def test_bad_link_or_file_is_refused_and_the_session_goes_on(playground, folder):
+    playground.enter("crash n1")
+    before = playground.open_session()
+    for fragment, refusal in BAD_LINKS.values():
+        playground.run(f"showNotice(); location.hash = {json.dumps(fragment)}")
+        playground.until_text("#notice", refusal)
+    playground.drop(write(folder / "huge.raft", "#" * 5_000_000))
+    playground.until_text("#notice", "4 MiB")
+    playground.drop(write(folder / "binary.raft", "\0\1\2"))
+    playground.until_text("#notice", "can't be opened")
+    assert playground.open_session() == before
+
+
+def test_damaged_link_leaves_a_new_cluster_and_says_why(page, host):
+    page.open(f"{host}playground.html#run=AAAA")
+    page.until_screen("No leader")
+    page.until_text("#notice", "damaged")
+
+
+def test_recording_of_attached_code_gets_no_link(page, host, folder):
+    page.open(f"{host}playground.html")
+    page.drop(write(folder / "mine.raft", ATTACHED))
+    page.until(f"{SCREEN}.session?.title === 'mine.raft'", seconds=PATIENCE)
+    page.click("#link")
+    page.until_text("#notice", "gets no link")
+
+
+def test_chosen_file_opens_and_its_name_stays_text(playground, folder):
+    file = write(folder / "<img src=x>.raft", STORY)
+    field = playground.call("Runtime.evaluate", expression="$('file')")["result"]["objectId"]
+    playground.call("DOM.setFileInputFiles", files=[str(file)], objectId=field)
+    playground.until(f"{SCREEN}.session.title === {json.dumps(file.name)}", seconds=PATIENCE)
+    playground.enter("crash n1")
+    playground.click("#to-menu")
+    assert file.name in playground.text("#sessions")
+
+
+def test_session_that_another_tab_has_continued_is_kept(playground):
+    playground.enter("crash n1")
+    playground.run("""(([session]) => writeStored('localStorage', session.key,
+        { ...session, recording: 'theirs', savedAt: session.savedAt + 1 }))(savedSessions())""")
+    playground.enter("crash n2")
+    ours, theirs = playground.saved_recordings()
+    assert "crash n2" in ours and theirs == "theirs"
+
+
+def test_full_storage_is_reported_and_a_reload_still_loses_nothing(playground):
+    playground.run("""for (let size = 1 << 22, key = 0; size; key++) {
+        if (!writeStored('localStorage', `${key}`, 'x'.repeat(size))) size >>= 1;
+    }""")
+    playground.enter("crash n1")
+    playground.until_text("#notice", "not saved")
+    dialogs = playground.dialogs
+    playground.reload()
+    assert playground.dialogs == dialogs + 1
+    playground.run("$('new-cluster').click()")
+    assert "crash n1" not in playground.open_session()["recording"]
+    playground.run("localStorage.clear()")
+    playground.press("s")
+    playground.until("savedSessions().some(({ recording }) => recording.includes('crash n1'))")
+
+
+def test_input_method_and_paste_reach_the_prompt(playground):
+    playground.press(*":say ")
+    playground.call("Input.imeSetComposition", text="xuanju", selectionStart=6, selectionEnd=6)
+    playground.call("Input.insertText", text="选举")
+    playground.run("""(() => {
+        const clipboardData = new DataTransfer();
+        clipboardData.setData('text/plain', ' pasted');
+        $('typing').dispatchEvent(new ClipboardEvent('paste', { clipboardData, bubbles: true }));
     })()""")
-    story.reload()
-    story.click("#resume")
-    story.until_text("#states", "n1, crashed")
-    story.call("Browser.setDownloadBehavior", behavior="allow", downloadPath=str(folder))
-    story.click("#sessions summary")
-    story.click("#sessions button")
-    file = folder / "my-page.raft"
-    wait_for(lambda: file.exists() and "crash n2" in file.read_text(), "nothing was downloaded")
+    playground.press("Enter")
+    assert 'say "选举 pasted"' in playground.open_session()["recording"]
 
 
-def test_prompt_has_shorthands_and_says_what_needs_the_terminal(story):
-    story.visit()
-    story.enter("look why")
-    story.until_text("#notice", "in a terminal")
-    for command in ("put x 7", "crash n1", "undo", "crash n3", "run 1s"):
-        story.enter(command)
-    assert story.commands() == ["propose leader put x 7", "crash n3"]
-    story.until_text("#trail", "starts an election")
+def test_linear_mode_continues_the_session_as_text(playground):
+    playground.enter("crash n1")
+    playground.click("#to-linear")
+    playground.until_text("#lines", "linear mode")
+    playground.press(*"restart n1", "Enter")
+    playground.until_text("#lines", "n1 restarts")
+    playground.click("#to-linear")
+    assert "restart n1" in playground.open_session()["recording"]
+    assert len(playground.saved_recordings()) == 1
 
 
-def test_every_example_in_the_help_runs(story):
-    story.visit()
-    story.enter("help")
-    assert story.run("$('help').open")
-    examples = story.run("[...$('examples').querySelectorAll('dt')].map((one) => one.textContent)")
-    story.press("Escape")
-    assert examples
-    for example in examples:
-        story.enter(example)
-        assert story.text("#notice") == "", example
+def test_phone_has_buttons_a_long_press_and_a_keyboard(page, pages):
+    page.use_phone()
+    page.open(f"file://{pages}/playground.html")
+    page.until_running()
+    assert 60 <= len(page.screen().splitlines()[0]) <= 65
+    sides = """[...document.querySelectorAll('#keys button, #toolbar button:not([hidden])')]
+        .flatMap((button) => [button.offsetWidth, button.offsetHeight])"""
+    assert min(page.run(sides)) >= 40
+    page.touch(*page.place_of("n2"), until=lambda: page.until_screen("isolate"))
+    page.tap("#keys [value=esc]")
+    assert page.run("document.activeElement.id") != "typing"
+    page.tap("#keys [value=':']")
+    page.until("document.activeElement.id === 'typing'")
+    page.call("Input.insertText", text="crash")
+    page.run("navigator.clipboard.readText = () => Promise.resolve(' n4')")
+    page.tap("#paste")
+    page.until_screen("crash n4")
+    page.tap("#keys [value=enter]")
+    page.until("document.activeElement.id !== 'typing'")
+    assert "crash n4" in page.open_session()["recording"]
 
 
-def test_speed_scales_the_clock(story):
-    story.emulate({})
-    story.visit()
-    slow, fast = story.run("""['1', '4'].map((speed) => {
-        read(0);
-        $('speed').value = speed;
-        steer((live) => live.playOrPause());
-        const start = article.live.view.time;
-        tick(article.last + 10);
-        return article.live.view.time - start;
-    })""")
-    assert fast == pytest.approx(4 * slow, rel=0.01) and slow > 0
+def test_reader_takes_over_and_returns_to_the_same_caption(page, pages):
+    assert "private remark" not in (pages / "story.html").read_text()
+    page.open(f"file://{pages}/story.html#at=2")
+    page.take_over()
+    page.press("x", "ArrowRight")
+    page.until_screen("crashed")
+    page.reload()
+    page.until_screen("crashed")
+    page.click("#leave")
+    assert page.text("#count") == "2 of 4"
+    page.click("#resume")
+    page.until_screen("crashed")
+    page.run("history.back()")
+    page.until("$('screen').hidden")
+    assert page.refusals_to_take_over() == []
 
 
-def test_typed_commands_get_hints_and_can_be_undone(story):
-    story.visit()
-    story.enter("crahs n1")
-    story.until_text("#notice", "crash")
-    story.enter("crash n1")
-    story.until_text("#said", CRASHES.format("n1"))
-    story.click("#earlier")
-    story.until_text("#states", N1_FOLLOWER)
-    assert story.run("$('trail').lastChild.children.length") == 0
-
-
-def test_exercise_enforces_its_rules_and_can_be_solved(page):
-    page.export("-", script=EXERCISE)
-    page.visit("#embed")
-    page.enter("campaign n1")
-    page.until_text("#notice", "campaign")
-    for command in ("run 3s", "isolate n3", "run 1s"):
-        page.enter(command)
-    page.until_text("#goal", TIME_IS_UP)
+def test_page_refuses_an_engine_that_diverges_from_its_story(page, pages):
+    page.open(f"file://{pages}/story.html")
+    page.run("for (const stop of Object.values(data.live.stops)) stop.digest = '0'")
     page.click("#take")
-    page.act(3, "isolate n3")
-    page.click("#run")
-    page.until_text("#goal", GOAL_REACHED)
-    page.run("while (article.live.view.kept) turn(-1)")
-    page.reload()
-    page.until_text("#sessions", GOAL_REACHED)
+    page.until_text("#notice", "does not match its script")
 
 
-def test_an_injected_bug_does_not_solve_an_exercise(page: LivePage) -> None:
-    page.export("-", script=EXERCISE.replace("leaders == 2 within 2s", "n1.alive == no"))
-    page.visit("#embed")
-    for command in ("break double-vote", "crash n1"):
+def test_own_exercise_enforces_its_rules_and_is_handed_in(page, pages, program, folder):
+    page.open(f"file://{pages}/exercise.html")
+    page.take_over()
+    page.until_screen("Get two leaders")
+    for command in ("campaign n1", "isolate n3", "run 1s"):
         page.enter(command)
-    page.until_text("#goal", "a bug was injected")
+    page.until_screen("Download the recording")
+    solution = page.download(folder)
+    assert " campaign n1" not in solution.read_text()
+    exercise = write(folder / "exercise.raft", EXERCISE)
+    assert program.run("verify", "--exercise", exercise, solution).code == 0
 
 
-def test_playground_has_a_tour_that_goes_on_to_a_snapshot(page):
-    page.export()
-    page.visit()
-    for label in TOUR_BUTTONS:
-        page.until_text("#minute button", label)
-        page.click("#minute button")
-    page.until_text("#minute", TOUR_END)
-    for label in ("snapshot", "Compact", "Restart n3"):
-        page.until_text("#minute button", label)
-        page.click("#minute button")
-    page.until_text("#minute", "The snapshot has replaced")
-    page.until_text(".node[data-node='3']", "loaded")
+def test_an_injected_bug_does_not_solve_an_exercise(page, pages):
+    page.open(f"file://{pages}/exercise.html")
+    page.take_over()
+    for command in ("break double-vote", "isolate n3", "run 1s"):
+        page.enter(command)
+    page.until_screen("a bug was injected")
+    assert not page.open_session().get("isSolved")
 
 
-def test_playground_runs_every_rule_set(page):
-    page.export()
-    page.visit()
-    page.until_text("#rule-sets", "default rules")
-    for rules in ["paper", "tinykv", "etcd"]:
-        page.run(
-            f"($('rule-sets').value = '{rules}', $('rule-sets').dispatchEvent(new Event('change')))"
-        )
-        for label in TOUR_BUTTONS:
-            page.until_text("#minute button", label.removesuffix("n3"))
-            page.click("#minute button")
-        page.until_text("#minute", TOUR_END)
-        assert f"rules={rules}" in page.run("article.live.engine.ask('recording').text")
-
-
-def test_playground_fits_a_phone_and_an_iframe(page):
-    page.export()
-    for width, height, fragment in [(390, 800, ""), (760, 480, "#embed")]:
-        page.resize(width, height)
-        page.visit(fragment)
-        assert page.run("root.scrollWidth <= innerWidth"), width
-    assert page.run("root.scrollHeight <= innerHeight")
-
-
-def test_comparison_shows_both_sides_in_the_chosen_theme(page):
-    page.export("prevote-side-by-side", "--theme", "default-dark")
-    page.resize(760, 480)
-    page.visit("#embed&at=99")
-    page.until_text(".sides > :first-child", "term 6")
-    page.until_text(".sides > :last-child", "term 1")
-    assert page.run("getComputedStyle(root).colorScheme") == "dark"
-
-
-def test_page_reports_an_engine_that_diverges_from_its_story(story):
-    story.resize(760, 480)
-    story.visit("#embed")
-    story.run("data.live.digests[article.transition.scene.stop] = 'of another engine'")
-    story.examine(1)
-    story.until_text("#notice", WRONG_ENGINE)
+def test_session_of_version_1_3_opens_and_stays_as_it_is(page, host, program, folder):
+    storage = {"raftarium/1x2y3z/1-2": SESSION_OF_1_3.read_text()}
+    page.open(f"{host}exercise.html")
+    page.run(f"Object.assign(localStorage, {json.dumps(storage)}, {{ 'raftarium/damaged': '{{' }})")
+    page.open(f"{host}exercise.html")
+    page.click("#resume")
+    page.until("$('screen').classList.contains('solved')", seconds=PATIENCE)
+    assert {key: page.run(f"localStorage[{key!r}]") for key in storage} == storage
+    exercise = write(folder / "exercise.raft", EXERCISE)
+    assert program.run("verify", "--exercise", exercise, page.download(folder)).code == 0
 
 
 def test_export_explains_how_to_replace_an_invalid_engine(program, folder):
@@ -375,18 +374,3 @@ def test_playground_export_does_not_overwrite_a_script(program, folder):
     script = write(folder / "mine.raft", STORY)
     program.run("export", "--live", script)
     assert script.read_text() == STORY
-
-
-@pytest.mark.parametrize("size", [(1366, 768), (390, 844)])
-def test_a_button_stays_under_the_pointer(page, size):
-    page.resize(*size)
-    page.export("exercise-snapshot")
-    page.visit()
-    page.run("$('take').click()")
-    page.examine(1)
-    write_button = "#actions [value^=propose]"
-    before = page.bounds(write_button)
-    for _ in range(2):
-        page.click(write_button)
-        assert page.bounds(write_button) == before
-    assert sum(command.startswith("propose") for command in page.commands()[-2:]) == 2

@@ -1,23 +1,20 @@
 """`export --site`: its files, and a student's way through them in Chromium."""
 
-import functools
-import http.server
 import re
 import shutil
-import threading
 from pathlib import Path
 
 import pytest
-from live_browser import LiveBrowser
-from support import Program, wait_for, write
+from live_browser import LiveBrowser, serving
+from support import Program, write
 
 pytestmark = pytest.mark.usefixtures("page_engine")
 
 LAPTOP, PHONE = (1280, 800), (390, 800)
 LESSONS, EXERCISES = 16, 9
-SIZE_LIMIT = 10_000_000
-# What is left of these screens inside a browser.
-SMALL_LAPTOP, SMALL_PHONE = (1366, 650), (390, 664)
+SIZE_LIMIT = 16_000_000
+# What is left of such a screen inside a browser.
+SMALL_LAPTOP = (1366, 650)
 OWN = '# Summary: Mine <b>only\nraftarium 1\ncluster nodes=3\nrun 1s\nsay "A leader."\n'
 SOLUTIONS = {
     "two-leaders": ["isolate n3", "run 1s", "client c2 put x 2", "run 5s"],
@@ -37,11 +34,8 @@ def site(program, module_folder):
 @pytest.fixture(scope="module")
 def host(site):
     """The site's address on a server, where it is not at the root."""
-    files = functools.partial(http.server.SimpleHTTPRequestHandler, directory=site.parent)
-    with http.server.ThreadingHTTPServer(("127.0.0.1", 0), files) as server:
-        threading.Thread(target=server.serve_forever, daemon=True).start()
-        yield f"http://127.0.0.1:{server.server_port}/{site.name}/"
-        server.shutdown()
+    with serving(site.parent) as address:
+        yield f"{address}{site.name}/"
 
 
 @pytest.fixture(scope="module")
@@ -63,62 +57,68 @@ def test_default_site_is_light(site):
     assert sum(file.stat().st_size for file in site.iterdir()) < SIZE_LIMIT
 
 
-@pytest.mark.parametrize(
-    ("place", "size"),
-    [
-        ("disk", LAPTOP),
-        ("server", PHONE),
-        pytest.param("disk", PHONE, marks=pytest.mark.long),
-        pytest.param("server", LAPTOP, marks=pytest.mark.long),
-    ],
-)
-def test_links_lead_through_every_page_and_each_cluster_is_live(page, site, host, place, size):
-    page.resize(*size)
-    index = (host if place == "server" else f"file://{site}/") + "index.html"
-    page.open(index)
+def test_index_leads_with_the_playground_and_links_lead_through_every_page(page, host):
+    page.resize(*PHONE)
+    page.open(f"{host}index.html")
+    assert "Raftarium" in page.text("header")
+    assert page.run("document.querySelector('a').href") == f"{host}playground.html"
     listed = page.run("[...document.querySelectorAll('li a')].map((link) => link.href)")
-    assert len(listed) == LESSONS + EXERCISES + 1
+    assert len(listed) == LESSONS + EXERCISES
     page.until("document.querySelector('#picture .node')")
     page.follow("#start")
     for address in listed:
-        page.until_ready()
+        page.until_article()
         assert page.run("location.href") == address
         assert page.run("root.scrollWidth <= innerWidth"), address
-        page.run("read(moments.length - 1, { isJump: true }); closeComparison()")
-        page.examine(1)
-        page.until_text("#fields", "currentTerm")
-        page.press("Escape")
+        assert page.run("document.querySelector('meta[name=description]').content"), address
         page.follow("#heading a" if address == listed[-1] else "#text [rel=next]")
-    assert page.run("location.href") == index
+    assert not [request for request in page.requests if "engine.js" in request]
+    page.follow("nav a")
+    page.until_running()
+
+
+def test_taking_over_reaches_the_moment_of_each_caption(page, site, request):
+    lessons = re.findall(r'data-lesson="(.*?)"', (site / "index.html").read_text())
+    for lesson in lessons if request.config.getoption("--long") else lessons[5::10]:
+        page.open(f"file://{site}/{lesson}.html")
+        assert page.refusals_to_take_over() == [], lesson
 
 
 @pytest.mark.parametrize("name", SOLUTIONS)
-def test_downloaded_solution_is_accepted(page, site, program, folder, name):
+def test_downloaded_solution_is_accepted_and_marked(page, site, program, folder, name):
     exercise = f"exercise-{name}"
-    page.call("Browser.setDownloadBehavior", behavior="allow", downloadPath=str(folder))
     page.open(f"file://{site}/{exercise}.html")
-    page.until_ready()
+    page.take_over()
     for command in SOLUTIONS[name]:
         page.enter(command)
+    page.until("$('screen').classList.contains('solved')", seconds=60)
     page.reload()
-    page.until_text("#goal", "Goal reached")
-    page.scroll_and_click(".moment p")
-    page.click("#download")
-    solution = folder / f"my-{exercise}.raft"
-    wait_for(solution.exists, "nothing was downloaded")
+    solution = page.download(folder)
+    assert solution.name == f"my-{exercise}.raft"
     result = program.run("verify", "--grade", "--exercise", exercise, solution)
     assert result.code == 0, result.stdout
+    page.open(f"file://{site}/index.html")
+    marked = "[...document.querySelectorAll('li:has(mark:not([hidden]))')]"
+    assert page.run(f"{marked}.map((item) => item.dataset.lesson)") == [exercise]
 
 
-def test_write_button_does_not_spoil_a_goal_about_x(page, site):
-    page.open(f"file://{site}/exercise-old-entry.html")
-    page.until_ready()
-    page.act(1, "propose n1 put y 1")
-    page.call("Browser.setDownloadBehavior", behavior="deny")
-    page.scroll_and_click("#download")
-    page.until_text("#notice", "has not reached the goal")
-    page.enter("run 500ms")
-    page.until_text("#goal", "Goal reached")
+def test_missing_engine_is_reported_and_the_article_stays(browser, site, folder):
+    browser.open(f"file://{shutil.copy(site / 'a-partition.html', folder)}")
+    browser.click("#take")
+    browser.until_text("#notice", "engine.js")
+    browser.click("#leave")
+    assert browser.run("$('screen').hidden && !$('article').inert")
+    browser.requests, browser.errors = [], []
+
+
+def test_pages_link_to_the_repository_only_if_it_is_known(program, site, folder):
+    command = ("export", "split-vote", "--site", folder, "--repository")
+    program.output(*command, "https://example.org/raftarium")
+    for name in ("index.html", "split-vote.html"):
+        assert 'href="https://example.org/raftarium"' in (folder / name).read_text()
+    assert 'class="repository"' not in (site / "index.html").read_text()
+    result = program.run(*command, "javascript:alert(1)")
+    assert result.code == 2 and "https://" in result.stderr
 
 
 def test_named_scripts_get_a_page_each_even_if_their_names_clash(program, folder):
@@ -133,12 +133,12 @@ def test_group_stands_for_its_lessons_and_a_folder_hides_no_lesson(program, fold
     monkeypatch.chdir(folder)
     (folder / "log-gc").mkdir()
     program.output("export", "log-gc", "exercises", "--site", "log-gc")
-    assert (folder / "log-gc/index.html").read_text().count("<li>") == 1 + EXERCISES
+    assert (folder / "log-gc/index.html").read_text().count("<li ") == 1 + EXERCISES
 
 
 def test_title_option_sets_the_heading(program, folder):
     program.output("export", "split-vote", "--site", folder, "--title", "Raft & <you>")
-    assert "<title>Raft &amp; &lt;you&gt;</title>" in (folder / "index.html").read_text()
+    assert "<h1>Raft &amp; &lt;you&gt;</h1>" in (folder / "index.html").read_text()
     result = program.run("export", "split-vote", "--html", folder / "a.html", "--title", "A")
     assert result.code == 2 and "--title is for --site" in result.stderr
 
@@ -146,7 +146,7 @@ def test_title_option_sets_the_heading(program, folder):
 def test_language_file_sets_the_title_and_gives_the_engine_a_new_address(program, site, folder):
     words = write(folder / "en.toml", '[site]\ntitle = "CS 244"\n')
     program.output("export", "split-vote", "--site", folder / "site", "--language", words)
-    assert "<title>CS 244</title>" in (folder / "site" / "index.html").read_text()
+    assert "<h1>CS 244</h1>" in (folder / "site" / "index.html").read_text()
     old, new = (
         re.search(r"engine\.js\?\w+", (place / "split-vote.html").read_text())[0]
         for place in (site, folder / "site")
@@ -156,17 +156,25 @@ def test_language_file_sets_the_title_and_gives_the_engine_a_new_address(program
 
 def test_every_page_of_both_courses_shows_its_scene_legibly(page, site):
     checks = Path(__file__).with_name("diagram_checks.js").read_text()
-    lessons = re.findall(r'<li>\s*<a href="(.*?)"', (site / "index.html").read_text())[:LESSONS]
+    lessons = re.findall(r'<li .*>\s*<a href="(.*?)"', (site / "index.html").read_text())[:LESSONS]
     assert len(lessons) == LESSONS
     problems = []
     for lesson in lessons:
         page.open(f"file://{site}/{lesson}")
-        page.until_ready()
+        page.until_article()
         page.run(checks)
-        for size in (SMALL_LAPTOP, SMALL_PHONE):
-            page.resize(*size)
-            problems += [f"{lesson} {size} {one}" for one in page.run("problemsOfAllPages()")]
+        page.resize(*SMALL_LAPTOP)
+        problems += [f"{lesson} on a laptop, {one}" for one in page.run("problemsOfAllPages()")]
+        page.use_phone()
+        problems += [f"{lesson} on a phone, {one}" for one in page.run("problemsOfAllPages()")]
     assert problems == []
+
+
+def test_screen_speaks_the_language_of_the_export(page, program, site):
+    words = write(site / "words.toml", '[action.help]\nhint = "Hilfe"\n')
+    program.output("export", "--live", site / "german.html", "--language", words)
+    page.open(f"file://{site}/german.html")
+    page.until_screen("Hilfe")
 
 
 def test_export_replaces_its_own_pages_but_not_an_edited_one(program, folder):

@@ -204,9 +204,9 @@ struct ArticleTests {
             branch "better" from "main" at 4
             @4 crash n2
             """)
-        let live = LivePage(engine: PageEngineFile(module: ""), isPlayground: false)
+        let live = LivePage(engine: PageEngineFile(module: ""), lesson: nil)
         let page = PageData.make(script, span: script.whole, name: "", live: live)
-        #expect(page.json.contains(",\"crash n2\"]]}") && !page.json.contains("blunder"))
+        #expect(page.json.contains("\"@4 crash n2\"]]}") && !page.json.contains("blunder"))
         #expect(page.article?.contains("take over") == true)
     }
 
@@ -255,11 +255,12 @@ struct ArticleTests {
         let parts: Set = [
             "language", "title", "colors", "articleStyle", "articleMedia", "playerStyle",
             "playerMedia", "article", "data", "script", "engineAllowed", "authorLanguage",
-            "navigation", "contents", "introduction", "diagramStyle",
+            "navigation", "contents", "introduction", "diagramStyle", "heading", "screen",
+            "screenStyle", "links", "worker",
         ]
         let inSwift: Set = [
             "node", "log", "cell", "answer", "task", "taskWithin", "fields", "timeoutIn",
-            "leadsToo",
+            "leadsToo", "lastIndex", "messageTitle",
             "moreEntries", "wordedTask", "wordedTaskWithin",
         ]
         let family = MessageCatalog.english.keys.map(\.key).filter { $0.hasPrefix("page.") }

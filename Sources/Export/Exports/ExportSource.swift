@@ -11,6 +11,8 @@ package struct ExportSource: Sendable {
     package var catalog = MessageCatalog.english
     /// What the script demonstrates, in a sentence or two.
     package var takeaway: String?
+    /// What the script is about, in one line.
+    package var summary: String?
     /// Called now and then with the percentage of the span that an export has covered.
     package var progress: @Sendable (Int) -> Void = { _ in }
     /// Returns the lines of the user's code that a recorded step contains.

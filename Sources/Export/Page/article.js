@@ -7,10 +7,11 @@ const moments = [...document.querySelectorAll('.moment')];
 const firstTask = moments.findIndex((moment) => moment.querySelector('.task'));
 const stage = new Stage(data.words);
 const stillness = window.matchMedia('(prefers-reduced-motion: reduce)');
+const phone = window.matchMedia('(max-width: 599px)');
 const article = {
   at: 0, transition: null, isMoving: false, isPlaying: false, timer: null, last: 0,
-  // The two branches that the sentence compares, and the live cluster once the reader takes over.
-  sides: null, live: null,
+  // The two branches that the sentence compares.
+  sides: null,
   // Programmatic scrolling must not change the current sentence.
   isScrolledByHand: false,
 };
@@ -19,15 +20,10 @@ const isNarrow = () => window.innerWidth < 820;
 const stopOf = (place) => Number(moments[place].dataset.stop);
 const sceneNumberOf = (place) => Number(moments[place].dataset.scene);
 
-function closeComparison() {
-  article.sides = null;
-  wake();
-}
-
 // The first question, at or after the current sentence, whose answer is still hidden.
 const pendingQuestion = () => moments.slice(article.at).find(
   (moment) => moment.querySelector('details:not([open])'));
-const isAsking = () => !article.live && pendingQuestion() === moments[article.at];
+const isAsking = () => pendingQuestion() === moments[article.at];
 
 // Blurs the text after a pending question until the reader opens its answer or moves past it.
 function veilWhatFollows() {
@@ -41,12 +37,11 @@ function veilWhatFollows() {
   });
 }
 
-const isComparing = () => Boolean(article.sides) && !article.isMoving && !article.live;
+const isComparing = () => Boolean(article.sides) && !article.isMoving;
 
 // MARK: Navigation
 
 function read(place, { isJump = false, hasScroll = false } = {}) {
-  leaveCluster();
   const next = Math.max(0, Math.min(moments.length - 1, place));
   const isNext = next === article.at + 1 && !isJump && !stillness.matches;
   const last = sceneNumberOf(next);
@@ -65,7 +60,7 @@ function read(place, { isJump = false, hasScroll = false } = {}) {
   // The whole animation gets the size at which its last scene fits.
   stage.diagram?.reset();
   draw({ scene: scenes[last] });
-  if (hasScroll && !isEmbedded() && !(isNarrow() && inspector.subject)) scrollToMoment();
+  if (hasScroll && !isEmbedded()) scrollToMoment();
   wake();
 }
 
@@ -74,14 +69,15 @@ function noteAddress() {
   const parts = window.location.hash.slice(1).split('&').filter(Boolean);
   const options = parts.filter((part) => !part.startsWith('at='));
   const isImplied = article.at === 0 && options.length === parts.length;
-  if (!isImplied) replaceAddress(`#${[...options, `at=${article.at + 1}`].join('&')}`);
+  if (!isImplied) setAddress(`#${[...options, `at=${article.at + 1}`].join('&')}`);
 }
 
-// Stops an animation where it is.
-function holdPicture() {
-  clearTimeout(article.timer);
-  Object.assign(article, { isPlaying: false, isMoving: false });
-  showControls();
+// Ends any animation, and returns the stop at which the reader takes over.
+function holdForTakeOver() {
+  article.isPlaying = false;
+  // Whatever a reader does on an exercise's page must count, and obey its rules.
+  read(Math.max(article.at, firstTask), { isJump: true, hasScroll: article.at < firstTask });
+  return article.transition.scene.stop;
 }
 
 function scrollToMoment() {
@@ -122,10 +118,6 @@ function revealAnswer() {
 }
 
 function turn(change) {
-  if (article.live) {
-    steer((live) => (change < 0 ? live.back() : live.next()));
-    return;
-  }
   article.isPlaying = false;
   if (change > 0 && revealAnswer()) return;
   read(article.at + change, { isJump: change < 0, hasScroll: true });
@@ -134,10 +126,6 @@ function turn(change) {
 }
 
 function playOrStop() {
-  if (article.live) {
-    steer((live) => live.playOrPause());
-    return;
-  }
   if (article.isPlaying || article.isMoving) {
     article.isPlaying = false;
     read(article.at, { isJump: true });
@@ -159,22 +147,19 @@ const ICONS = {
 };
 
 function showControls() {
-  const { live } = article;
-  const name = article.isPlaying || article.isMoving || live?.isRunning ? 'pause' : 'play';
+  const name = article.isPlaying || article.isMoving ? 'pause' : 'play';
   // A click is lost if its icon is replaced between press and release.
   if (name !== article.icon) {
     $('run').innerHTML = `<svg viewBox="0 0 24 24" aria-hidden="true">${ICONS[name]}</svg>`;
   }
   article.icon = name;
   $('run').setAttribute('aria-label', say(name));
-  $('count').textContent = live ? seconds(live.view.time * 1000)
-    : say('place', { place: article.at + 1, count: moments.length });
-  $('earlier').disabled = live ? live.view.kept === 0 : article.at === 0;
-  $('later').disabled = !live && article.at === moments.length - 1 && !isAsking();
+  $('count').textContent = say('place', { place: article.at + 1, count: moments.length });
+  $('earlier').disabled = article.at === 0;
+  $('later').disabled = article.at === moments.length - 1 && !isAsking();
 }
 
 function headlineOf(scene) {
-  if (article.live) return article.live.headline;
   const [headline, detail] = !isComparing() ? [scene.headline, scene.detail] : [
     say('sideBySide'), article.sides.map((side) => `${side.name}: ${side.scene.headline}.`).join(' ')];
   return [headline, isAsking() ? say('asking') : detail];
@@ -182,34 +167,30 @@ function headlineOf(scene) {
 
 // An embedded page has no text beside the picture, so its caption takes the headline's place.
 function showSaid(scene) {
-  if (!isEmbedded() || article.live) stage.showHeadline(...headlineOf(scene));
+  if (!isEmbedded()) stage.showHeadline(...headlineOf(scene));
   else stage.fill('said', moments[article.at].querySelector('p, details').outerHTML);
 }
 
-function draw(moment = article.live ?? article.transition) {
-  const { live, transition } = article;
+function draw(moment = article.transition) {
   // The stage is hidden in print, and behind the player.
   if (!$('board').clientWidth) return;
   root.classList.toggle('broken', moment.scene.isBroken);
-  showInspector();
   showSaid(moment.scene);
-  stage.showSideView(live ? null : moments[article.at].querySelector('.side'), transition.isOver);
+  const sideView = moments[article.at].querySelector(phone.matches ? '.side.narrow' : '.side.wide');
+  stage.showSideView(sideView, article.transition.isOver);
   if (isComparing()) stage.showComparison(article.sides, data.legend);
-  else stage.showScene(moment, live?.legend ?? data.legend, live?.isRunning);
-  showTouches(moment.scene);
+  else stage.showScene(moment, data.legend);
 }
 
 function tick(now) {
   const passed = Math.max(0, Math.min(50, now - article.last));
   article.last = now;
-  const played = passed * Number($('speed').value);
   if (article.isMoving) {
-    article.transition.play(played);
+    article.transition.play(passed);
     if (article.transition.isOver) arrive();
   }
-  if (article.live?.isRunning) steer((live) => live.play(played));
   draw();
-  if (article.isMoving || article.live?.isRunning) requestAnimationFrame(tick);
+  if (article.isMoving) requestAnimationFrame(tick);
   else article.last = 0;
 }
 
@@ -231,8 +212,7 @@ const topOf = (moment) => moment.getBoundingClientRect().top + window.scrollY;
 const readingLine = () => Math.min(lowestLine(), topOf(moments[0]) + window.scrollY + 1);
 
 function followScrolling() {
-  if (!isArticle() || isEmbedded() || !article.isScrolledByHand) return;
-  if (article.live || inspector.subject) return;
+  if (!isArticle() || isEmbedded() || !article.isScrolledByHand || takeOver?.screen.isShown) return;
   const place = moments.findLastIndex(
     (moment) => moment.getBoundingClientRect().top < readingLine());
   if (Math.max(0, place) === article.at) return;
@@ -241,9 +221,8 @@ function followScrolling() {
 }
 
 function onKey(event) {
-  if (!isArticle() || event.ctrlKey || event.altKey || event.metaKey || $('help').open) return;
-  if (event.key === 'Escape') (isComparing() ? closeComparison : onEscape)(event);
-  if (event.target.matches('input, select, textarea')) return;
+  if (takeOver?.screen.isShown) return;
+  if (!isArticle() || event.ctrlKey || event.altKey || event.metaKey) return;
   const change = { ArrowRight: 1, ArrowLeft: -1 }[event.key];
   if (!change) return;
   event.preventDefault();
@@ -262,7 +241,6 @@ function openAddress() {
   $('article-style').media = player.isOpen ? 'not all' : 'all';
   $('player-style').media = player.isOpen ? 'all' : 'not all';
   if (player.isOpen) {
-    if (article.live) article.live.isRunning = false;
     openPlayer();
     return;
   }
@@ -271,7 +249,6 @@ function openAddress() {
   root.classList.toggle('light', /\blight\b/.test(hash));
   const place = /\bat=(\d+)/.exec(hash);
   read(place ? place[1] - 1 : article.at, { isJump: true, hasScroll: Boolean(place) });
-  if (data.live?.isPlayground) steer();
 }
 
 // The page may still be scrolling to a sentence when the reader presses a button. If that counted
@@ -289,9 +266,7 @@ function beginArticle() {
   root.style.setProperty('--nodes', data.nodes);
   $('stage').hidden = false;
   $('to-article').hidden = false;
-  if (data.ruleSet && !data.live?.isPlayground) {
-    $('rule-set').textContent = say('ruleSet', { name: data.ruleSet });
-  }
+  if (data.ruleSet) $('rule-set').textContent = say('ruleSet', { name: data.ruleSet });
   const questions = moments.map((moment) => moment.querySelector('details')).filter(Boolean);
   for (const question of questions) {
     question.open = false;
@@ -311,14 +286,11 @@ function beginArticle() {
     question.open = question.dataset.open === 'yes';
   }));
   moments.forEach((moment, place) => moment.addEventListener('click', (event) => {
-    // A student who reads a hint doesn't mean to give up.
-    if (article.live && firstTask >= 0) return;
     if (place !== article.at && !event.target.closest('summary, a')) read(place, { hasScroll: true });
   }));
   $('earlier').addEventListener('click', () => turn(-1));
   $('later').addEventListener('click', () => turn(1));
   $('run').addEventListener('click', playOrStop);
-  if (data.live) $('drawing').addEventListener('click', closeComparison);
   $('to-player').addEventListener('click', (event) => {
     event.currentTarget.href = `#step=${encodeURI(names[stopOf(article.at)])}`;
   });
@@ -340,4 +312,4 @@ function beginArticle() {
 if (moments.length) beginArticle();
 window.addEventListener('hashchange', openAddress);
 openAddress();
-if (data.live) beginTouching();
+const takeOver = data.live && new TakeOver({ isExercise: firstTask >= 0, hold: holdForTakeOver });

@@ -4,7 +4,6 @@ const player = {
   stop: 0, detail: 1, hasFuture: false, timer: null, shown: [], halts: [], hash: '',
   isAddressLate: false, isOpen: false, isBegun: false,
 };
-const $ = (id) => document.getElementById(id);
 const ladder = new Ladder((stop) => go(stop));
 
 // Selects the rows and stops of a level of detail.
@@ -43,15 +42,7 @@ function go(stop, hash = `#step=${encodeURI(names[stop])}`) {
 
 function writeAddress() {
   // The reader may have switched to the article, which has its own URL.
-  if (player.isOpen) replaceAddress(player.hash);
-}
-
-function replaceAddress(hash) {
-  try {
-    if (window.location.hash !== hash) window.history.replaceState(null, '', hash);
-  } catch {
-    // An iframe may not have a URL of its own to update.
-  }
+  if (player.isOpen) setAddress(player.hash);
 }
 
 // The step as the program counts it, without the suffix that tells its stops apart in a URL.
@@ -214,6 +205,7 @@ const KEYS = {
 document.addEventListener('keydown', (event) => {
   const action = KEYS[event.key];
   const name = event.target.nodeName;
+  if (event.target.closest?.('#screen')) return;
   if (!player.isOpen || !action || event.ctrlKey || event.altKey || event.metaKey || name === 'SELECT') return;
   // Space activates a focused button or checkbox.
   if (event.key === ' ' && (name === 'BUTTON' || event.target.type === 'checkbox')) return;

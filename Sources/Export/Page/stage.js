@@ -7,9 +7,6 @@ const SIDE_VIEW_SCALES = { least: 0.525, most: 0.75 };
 // How much of the stage's height a side view may take before it shrinks.
 const SIDE_VIEW_SHARE = 0.42;
 
-/** @param {string} id */
-const partOfStage = (id) => /** @type {HTMLElement} */ (document.getElementById(id));
-
 /**
  * The text alternative to a node's row, for screen readers.
  * @param {Scene} scene
@@ -51,7 +48,7 @@ class Stage {
    * @param {string} html
    */
   fill(id, html) {
-    if (this.contents.get(id) !== html) partOfStage(id).innerHTML = html;
+    if (this.contents.get(id) !== html) $(id).innerHTML = html;
     this.contents.set(id, html);
   }
 
@@ -66,12 +63,11 @@ class Stage {
   /**
    * @param {{scene: Scene, time?: number, timerTime?: number}} moment
    * @param {Legend} legend
-   * @param {boolean} [isPlaying] Whether marks come and go faster than their legend could be read.
    */
-  showScene({ scene, time, timerTime }, legend, isPlaying = false) {
-    this.fill('legend', isPlaying ? drawFixedLegend(legend) : drawLegend(scene, legend));
+  showScene({ scene, time, timerTime }, legend) {
+    this.fill('legend', drawLegend(scene, legend));
     this.fill('states', this.statesOf(scene, ''));
-    this.diagram ??= new Diagram(partOfStage('drawing'), partOfStage('board'));
+    this.diagram ??= new Diagram($('drawing'), $('board'));
     this.diagram.show(scene, legend, time, timerTime);
   }
 
@@ -80,7 +76,7 @@ class Stage {
    * @param {Legend} legend
    */
   showComparison(sides, legend) {
-    const drawing = partOfStage('drawing');
+    const drawing = $('drawing');
     this.diagram = null;
     const nodes = sides.flatMap(({ scene }) => scene.nodes);
     const columns = sides.flatMap(({ scene }) => scene.columns);
@@ -108,8 +104,8 @@ class Stage {
    * @param {boolean} isDue It was drawn for its caption's moment, and only keeps its room until then.
    */
   showSideView(figure, isDue) {
-    const frame = partOfStage('side');
-    const { clientWidth, clientHeight } = partOfStage('stage');
+    const frame = $('side');
+    const { clientWidth, clientHeight } = $('stage');
     const size = `${clientWidth} ${clientHeight}`;
     frame.style.visibility = isDue ? '' : 'hidden';
     if (figure === this.sideView.figure && size === this.sideView.size) return;
@@ -118,14 +114,14 @@ class Stage {
     frame.replaceChildren(figure?.cloneNode(true) ?? '');
     for (const svg of frame.querySelectorAll('svg')) {
       const { width, height } = svg.viewBox.baseVal;
-      const scale = Math.min(frame.clientWidth / width, SIDE_VIEW_SHARE * clientHeight / height);
-      svg.style.width = `${width * clamped(scale, SIDE_VIEW_SCALES.least, SIDE_VIEW_SCALES.most)}px`;
+      const scale = clamped(SIDE_VIEW_SHARE * clientHeight / height, SIDE_VIEW_SCALES.least, SIDE_VIEW_SCALES.most);
+      svg.style.maxWidth = `${width * scale}px`;
     }
     frame.scrollTo(0, 0);
     const shown = [...frame.querySelectorAll('svg')].find((svg) => svg.getClientRects().length);
     const highlight = shown && highlightIn(shown)?.getBoundingClientRect();
     if (!highlight) return;
-    const { right, top, height } = frame.getBoundingClientRect();
-    frame.scrollTo(highlight.right + LABEL_GAP - right, highlight.top - top - height / 2);
+    const { top, height } = frame.getBoundingClientRect();
+    frame.scrollTo(0, highlight.top - top - height / 2);
   }
 }

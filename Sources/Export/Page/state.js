@@ -1,6 +1,5 @@
 // The page's data: the stops, the cluster's state at each, and their rows in the ladder diagram.
 
-const data = JSON.parse(document.getElementById('data').textContent);
 const scenes = decodeScenes(data.scenes);
 const ROW_KINDS = ['event', 'mark', 'narration', 'question', 'answer', 'command', 'leap', 'skip'];
 
@@ -34,10 +33,6 @@ const names = [];
     names.push(count > 0 ? `${name}.${count}` : name);
   }
 }
-
-// Fills in the placeholders of a message, as the message catalog does.
-const filled = (text, values) => text.replace(/\{(\w+)\}/g, (place, key) => values[key] ?? place);
-const say = (name, values = {}) => filled(data.words[name], values);
 
 // A node's name: `n1`, or its name in the log that the page was made from.
 const nameOf = (id) => (data.names && data.names[id - 1]) || `n${id}`;

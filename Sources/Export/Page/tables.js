@@ -1,14 +1,5 @@
 // The panels beside the ladder diagram: nodes, logs and explanations.
 
-function element(name, attributes = {}, ...children) {
-  const made = document.createElement(name);
-  for (const [key, value] of Object.entries(attributes)) {
-    if (value !== null && value !== undefined) made.setAttribute(key, value);
-  }
-  made.append(...children);
-  return made;
-}
-
 // The fill and the color of each role letter. Any other role is gray.
 const ROLE_LOOKS = {
   L: { fill: 'bright', color: 'leader' },

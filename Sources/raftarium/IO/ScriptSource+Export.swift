@@ -23,7 +23,9 @@ extension ScriptSource {
         script.catalog = l10n.catalog.withoutIDs
         let recorded = RecordedSource(walkthrough.runner.history)
         script.sourceRows = { [l10n] in recorded.rows(in: $0, l10n) }
-        script.takeaway = Scenario.point(of: String(decoding: text, as: UTF8.self))
+        let written = String(decoding: text, as: UTF8.self)
+        script.takeaway = Scenario.point(of: written)
+        script.summary = Scenario.summary(of: written)
         return script
     }
 

@@ -73,13 +73,6 @@ struct ScriptSource {
         lessonName = scenario.name
     }
 
-    /// The default cluster, which the screen opens with.
-    static func playground() throws -> ScriptSource {
-        let commands: [Command] = [.header, .cluster(ClusterPlan(ClusterSetup()))]
-        let text = commands.map { "\($0)\n" }.joined()
-        return try ScriptSource(name: say("export.playground"), text: Array(text.utf8))
-    }
-
     init(name: String, text: [UInt8], admitsAbsentNodes: Bool = false) throws {
         self.name = name
         var text = text

@@ -1,10 +1,14 @@
 import EmbeddedFiles
 import Localization
+import RaftSim
 import TerminalUI
 
 /// Exports a script as one HTML page: the author's article beside a picture of the cluster, and a
 /// player that steps through everything. The page needs no network and no other file.
 package enum HTMLPage {
+    /// What replaces `{{name}}` in a template.
+    typealias Part = (name: String, content: String)
+
     /// - Parameters:
     ///   - name: the page's title if the script has none.
     ///   - dark: the theme for readers who prefer dark mode; the others get `light`.
@@ -15,19 +19,19 @@ package enum HTMLPage {
         _ script: ExportSource, span: ExportSource.Span, name: String, dark: Theme, light: Theme,
         chosen: Theme? = nil, live: LivePage? = nil, navigation: String = ""
     ) -> String {
-        // A catalog's code may be written like a locale, with `_`; HTML needs `-`.
-        let language = script.catalog.code.replacing("_", with: "-")
+        let language: String = language(of: script.catalog)
         let sideViews = PageSideViews(
             script, span, dark: chosen ?? dark,
             light: chosen?.kind == .light ? chosen ?? light : light)
         let (data, article) = PageData.make(
             script, span: span, name: name, live: live, sideViews: sideViews)
         let (shown, hidden) = ("all", "not all")
-        let parts: [(name: String, content: String)] = [
-            ("language", SVGWriter.escaped(language)),
-            ("authorLanguage", SVGWriter.escaped(authorLanguage(of: script) ?? language)),
-            ("engineAllowed", live.map(scriptSources) ?? ""), ("navigation", navigation),
-            ("title", SVGWriter.escaped(script.title ?? name)),
+        let title: String = script.title ?? name
+        let description: String = script.summary ?? script.catalog.say("site.pageDescription")
+        let parts: [Part] = [
+            ("language", language), ("authorLanguage", authorLanguage(of: script) ?? language),
+            ("navigation", navigation), ("title", SVGWriter.escaped(title)),
+            ("heading", heading(title: title, description: description)),
             ("colors", PageStyle.colors(dark: dark, light: light, chosen: chosen)),
             ("articleStyle", file("diagram.css") + file("article.css")),
             ("articleMedia", article == nil ? hidden : shown),
@@ -35,14 +39,33 @@ package enum HTMLPage {
             ("playerMedia", article == nil ? shown : hidden),
             ("article", article ?? ""),
             ("data", inScript(data)),
-            ("script", self.script),
+            ("script", self.script(isLive: live != nil)),
         ]
-        return fill(file("page.html"), parts, script.catalog)
+        let screen: [Part] = ScreenPage.parts(engine: live?.engine, catalog: script.catalog)
+        return fill(file("page.html"), parts + screen, script.catalog)
     }
 
-    /// What the page's policy must allow for the engine. On disk, no file counts as `self`.
-    private static func scriptSources(for live: LivePage) -> String {
-        " 'wasm-unsafe-eval'" + (live.sharesEngine ? " 'self' file:" : "")
+    /// A catalog's code may be written like a locale, with `_`; HTML needs `-`.
+    static func language(of catalog: MessageCatalog) -> String {
+        SVGWriter.escaped(catalog.code.replacing("_", with: "-"))
+    }
+
+    /// A page's title, and what the preview of a link to it shows.
+    static func heading(title: String, description: String) -> String {
+        var html = SVGWriter()
+        html.element("title", words: title)
+        html.element("meta", ["name": "description", "content": description])
+        html.element("meta", ["property": "og:title", "content": title])
+        html.element("meta", ["property": "og:description", "content": description])
+        return html.text
+    }
+
+    /// Writes the messages for a page's JavaScript, which fills in names and numbers itself.
+    static func writeWords(of catalog: MessageCatalog, to json: inout JSONText) {
+        for phrase in catalog.keys where phrase.key.hasPrefix("page.") {
+            let name = String(phrase.key.dropFirst("page.".count))
+            json.field(name, catalog.say(.member(name, of: "page")))
+        }
     }
 
     /// The language of the captions, if their script tells it. Browsers choose fonts by it.
@@ -63,13 +86,14 @@ package enum HTMLPage {
             .map { file("Diagram/\($0)") }.joined(separator: "\n")
     }
 
-    private static var script: String {
+    private static func script(isLive: Bool) -> String {
         let others: [String] = [
-            "state.js", "tables.js", "ladder.js", "player.js", "transition.js", "engine.js",
-            "live.js", "minute.js", "sessions.js", "inspector.js", "touch.js", "stage.js",
-            "article.js",
+            "basics.js", "state.js", "tables.js", "ladder.js", "player.js", "transition.js",
+            "stage.js",
         ]
-        return ([diagramScript] + others.map(file)).joined(separator: "\n")
+        let screen: [String] = isLive ? [ScreenPage.script] : []
+        return ([diagramScript] + others.map(file) + screen + [file("article.js")])
+            .joined(separator: "\n")
     }
 
     static func file(_ name: String) -> String {
@@ -78,9 +102,7 @@ package enum HTMLPage {
 
     /// Replaces each `{{name}}` in the template with the part of that name, or else with the
     /// catalog's phrase. Inserted parts are never searched for placeholders.
-    static func fill(
-        _ template: String, _ parts: [(name: String, content: String)], _ catalog: MessageCatalog
-    ) -> String {
+    static func fill(_ template: String, _ parts: [Part], _ catalog: MessageCatalog) -> String {
         var result = ""
         var rest = Substring(template)
         while let start = rest.firstRange(of: "{{"), let end = rest.firstRange(of: "}}") {

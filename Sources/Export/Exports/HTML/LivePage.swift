@@ -1,117 +1,122 @@
-import Localization
 import RaftSim
-import TerminalUI
+import Visualizer
 
-/// The data that lets a page's reader take control: the engine, the messages that it needs, and the
-/// inputs that take it to each stop.
+/// What lets an article's reader take over: the engine, and how it gets to each caption's moment.
 ///
 /// The author's script, with its comments and abandoned branches, is not included.
 package struct LivePage {
-    private let engine: PageEngineFile
-    /// The engine's file beside the page; nil if the page contains the engine.
-    private let engineAddress: String?
-    /// Whether the page guides the reader through the first minute instead of an author's story.
-    let isPlayground: Bool
-    private var stops: [(place: Place, steps: Int)] = []
-    private var digests: [(stop: Int, digest: WorldDigest)] = []
+    private struct Stop {
+        let number: Int
+        let place: Place
+        let time: VirtualTime
+        let page: Int
+        /// The engine must show that it reaches the same world.
+        let digest: WorldDigest
+    }
 
-    package init(engine: PageEngineFile, isPlayground: Bool, engineAddress: String? = nil) {
-        self.engineAddress = engineAddress
+    /// A line of script. It is in the past of every stop with at least this many moves.
+    private typealias Line = (moves: Int, text: String)
+
+    let engine: PageEngineFile
+    private let lesson: String?
+    private var stops: [Stop] = []
+
+    /// - Parameter lesson: the built-in lesson that the article shows unchanged. The engine has it
+    ///   too, and so can go on with its captions.
+    package init(engine: PageEngineFile, lesson: String?) {
         self.engine = engine
-        self.isPlayground = isPlayground
+        self.lesson = lesson
     }
 
-    var sharesEngine: Bool { engineAddress != nil }
-
-    /// - Parameter isChecked: whether the engine must show that it reaches the same world.
-    mutating func addStop(at place: Place, _ world: Simulation, isChecked: Bool) {
-        if isChecked { digests.append((stops.count, world.digest)) }
-        stops.append((place, world.steps))
+    /// - Parameter page: how many of the script's pages have been shown by then.
+    mutating func addStop(_ number: Int, at place: Place, page: Int, _ world: Simulation) {
+        stops.append(
+            Stop(number: number, place: place, time: world.now, page: page, digest: world.digest))
     }
 
+    /// Writes what `entry.js` calls a story.
     func write(_ script: ExportSource, to json: inout JSONText) {
-        let (history, catalog) = (script.history, script.catalog)
-        var plan = ClusterPlan(history.world.setup)
-        plan.options.engine = history.world.setup.engine
-        json.field("cluster", "\(Command.cluster(plan))")
-        json.field("isPlayground", isPlayground)
-        json.object("clusters") { json in
-            for rules in RuleSet.allCases where isPlayground {
-                var other = plan
-                other.options = plan.options.under(rules)
-                json.field(rules.rawValue, "\(Command.cluster(other))")
-            }
-        }
-        json.array("places", of: stops) { json, stop in
-            json.value(raw: "[\(stop.place.branch),\(stop.place.moves),\(stop.steps)]")
-        }
-        json.object("digests") { json in
-            for (stop, digest) in digests { json.field("\(stop)", "\(digest)") }
-        }
+        let lesson: String? = script.hasEventCaptions ? nil : lesson
+        let start: String = Self.start(of: script)
+        // Saved sessions are found by this digest, so captions must not affect it.
+        var run = Digest()
+        run.add(Array(start.utf8))
+        json.field("start", start)
         json.object("lines") { json in
-            for branch in history.branches {
+            for branch in script.history.branches {
                 let moves = stops.filter { $0.place.branch == branch.id }.map(\.place.moves)
                 guard let end = moves.max() else { continue }
-                let lines = LivePage.lines(on: branch, of: script).filter { $0.moves <= end }
-                json.array("\(branch.id)", of: lines) { $1.write(to: &$0) }
-            }
-        }
-        json.object("tasks") { json in
-            for case .item(let item) in script.legs {
-                guard let goal = ExportedGoal(item, of: script), let task = goal.task else {
-                    continue
+                let inputs: [Line] = Self.inputs(on: branch, of: script)
+                for input in inputs { run.add(Array(input.text.utf8)) }
+                let lines: [Line] = (inputs + Self.rules(on: branch, of: script))
+                    .filter { $0.moves <= end }.sorted { $0.moves < $1.moves }
+                json.array("\(branch.id)", of: lines) { json, line in
+                    json.array { json in
+                        json.value(line.moves)
+                        json.value(line.text)
+                    }
                 }
-                json.field(TextMetrics.escaped("\(goal.condition)"), TextMetrics.escaped(task))
             }
         }
-        if let engineAddress {
-            json.field("file", engineAddress)
-        } else {
-            engine.write(catalog, to: &json)
-        }
-    }
-
-    /// A line of script, with the point at which it runs.
-    private struct Line {
-        /// The line is in the past of every stop with at least this many moves.
-        let moves: Int
-        let step: Int
-        let time: VirtualTime
-        let text: String
-
-        func write(to json: inout JSONText) {
-            json.array { json in
-                for number in [moves, step, time.microseconds] { json.value(number) }
-                json.value(text)
+        json.field("run", String(run.bits, radix: 16))
+        if let lesson { json.field("lesson", lesson) }
+        json.object("stops") { json in
+            for stop in stops {
+                // A script from `lines` has neither pages nor branches.
+                let page: String = lesson == nil ? "" : "\(stop.page)"
+                let branch = lesson == nil ? nil : script.history.branch(stop.place.branch)?.name
+                json.object("\(stop.number)") { json in
+                    json.field("branch", Int(stop.place.branch))
+                    json.field("moves", stop.place.moves)
+                    json.field(
+                        "moment",
+                        "\(stop.place.moves),\(stop.time.microseconds),\(page),,\(branch ?? "")")
+                    json.field("digest", "\(stop.digest)")
+                }
             }
         }
+        engine.write(to: &json)
     }
 
-    /// The inputs of a branch, and the goals and rules of an exercise on it.
-    private static func lines(on branch: Branch, of script: ExportSource) -> [Line] {
-        var options = script.history.world.setup.options
-        var lines: [Line] = []
-        for (number, entry) in branch.journal.enumerated() {
+    private static func start(of script: ExportSource) -> String {
+        let setup: ClusterSetup = script.history.world.setup
+        var plan = ClusterPlan(setup)
+        plan.options.engine = setup.engine
+        return "\(Command.header)\n\(Command.cluster(plan))"
+    }
+
+    private static func inputs(on branch: Branch, of script: ExportSource) -> [Line] {
+        var history: History = script.history
+        var options = history.world.setup.options
+        return branch.journal.enumerated().map { number, entry in
+            let movesBefore: Int = entry.step + number
+            history.go(to: ExactPlace(Place(branch: branch.id, moves: movesBefore)))
+            let moment = Moment.step(entry.step, later: entry.time - history.world.lastStepAt)
             // A `set` that changes nothing is still a move, and its line has to name an option.
             let isIdle = entry.input == .setOptions(options)
             let text = isIdle ? "\(entry.input)" : entry.input.line(changing: options)
             if case .setOptions(let new) = entry.input { options = new }
-            lines.append(
-                Line(moves: entry.step + number + 1, step: entry.step, time: entry.time, text: text)
-            )
+            return (movesBefore + 1, "\(moment) \(text)")
         }
-        for case .item(let item) in script.legs where script.history.isPast(item.place, of: branch)
-        {
+    }
+
+    /// An exercise's tasks, goals and restrictions, and the violations that the author went past.
+    private static func rules(on branch: Branch, of script: ExportSource) -> [Line] {
+        let items: [Narrated] = script.legs.compactMap(\.item)
+        return items.filter { script.history.isPast($0.place, of: branch) }.flatMap { item in
+            var narration: [Narration] = []
             switch item.narration {
-            case .goal, .forbid:
-                lines.append(
-                    Line(
-                        moves: item.place.moves, step: item.step,
-                        time: script.history.world(at: item.place)?.now ?? .start,
-                        text: "\(Command.narration(item.narration))"))
+            case .goal:
+                if let task = item.task(among: items) { narration = [.mark("task"), .say(task)] }
+                narration.append(item.narration)
+            case .forbid, .expect(.violation): narration = [item.narration]
             default: break
             }
+            return narration.map { narration -> Line in
+                var line = SessionLine(repeating: item, on: branch)
+                line.command = .narration(narration)
+                return (item.place.moves, line.written)
+            }
         }
-        return lines.sorted { $0.moves < $1.moves }
     }
 }

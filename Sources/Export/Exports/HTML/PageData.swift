@@ -47,6 +47,8 @@ struct PageData {
     @Shared private var script: ExportSource
     private var place: Place
     private var live: LivePage?
+    /// How many of the script's pages come before the next stop.
+    private var pageCount: Int
     private var sideViews = PageSideViews()
     /// An exercise's marks only tell the program where its task is, so they are no headings.
     private let isExercise: Bool
@@ -79,9 +81,10 @@ struct PageData {
         l10n = Localizer(of: script.history.world, catalog: script.catalog)
         texts = PageStringTable(l10n: l10n)
         article = PageArticle(l10n: l10n)
-        let previous: ScriptPage? = script.legs[..<span.firstLeg].compactMap(\.page).last
+        let earlier: [ScriptPage] = script.legs[..<span.firstLeg].compactMap(\.page)
+        pageCount = earlier.count
         let pages: Int = span.legs.count { $0.page != nil }
-        scenes = PageScenes(script.history, after: previous, pages: pages, l10n)
+        scenes = PageScenes(script.history, after: earlier.last, pages: pages, l10n)
         isExercise = script.legs.compactMap(\.item).contains {
             ExportedGoal($0, of: script)?.task != nil
         }
@@ -163,6 +166,7 @@ struct PageData {
 
     private mutating func note(_ page: ScriptPage, _ item: ScriptOutline.Item, _ world: Simulation)
     {
+        pageCount += 1
         article.sideView = sideViews.html(of: page)
         article.headline = page.focus?.headline
         defer { (article.sideView, article.headline) = (nil, nil) }
@@ -198,6 +202,7 @@ struct PageData {
         guard mayBeArticle else { return }
         let scene: Scene = scenes.add(world, page: page, stop: stops.count - 1)
         article.scene = (scenes.json.count - 1, SceneTable(scene, of: world).html())
+        live?.addStop(stops.count - 1, at: place, page: pageCount, world)
     }
 
     /// A real cluster's log gets no article: it is for looking things up, not for reading.
@@ -222,7 +227,6 @@ struct PageData {
         }
         stops.append(
             "[\(step),\(world.now.microseconds),\(branch)\(change.elements)]")
-        live?.addStop(at: place, world, isChecked: isRead)
     }
 
     /// Compares the outcomes of the last branch and another one, and then steps through both.
@@ -273,13 +277,12 @@ struct PageData {
     /// Ends a live page that has no narration of its author's with an invitation to take control.
     private mutating func addInvitation() {
         let isNarrated: Bool = article.hasNarration && !script.hasEventCaptions
-        guard let live, !isNarrated, let world = script.history.world(at: place) else {
+        guard live != nil, !isNarrated, let world = script.history.world(at: place) else {
             return
         }
         addStop(step: world.steps, world, isRead: true)
-        let sentence = l10n.say(live.isPlayground ? "export.playgroundNeeds" : "export.takeOver")
         addScene(world)
-        article.add(sentence: sentence, stop: stops.count - 1)
+        article.add(sentence: l10n.say("export.takeOver"), stop: stops.count - 1)
     }
 
     // MARK: Writing
@@ -303,7 +306,7 @@ struct PageData {
                 }
             }
             json.array("branches", of: branches) { $0.value(TextMetrics.escaped($1)) }
-            json.object("words", writeWords)
+            json.object("words") { HTMLPage.writeWords(of: l10n.catalog, to: &$0) }
             json.array("rows", of: rows) { json, row in
                 write(row, timeline, &rules, to: &json)
             }
@@ -332,18 +335,6 @@ struct PageData {
                     for text in [row.heading ?? row.code, row.values] { json.value(text) }
                     json.value(row.isChange ? 1 : 0)
                 }
-            }
-        }
-    }
-
-    /// Writes the messages for the page's JavaScript, which fills in names and numbers itself.
-    private func writeWords(to json: inout JSONText) {
-        for phrase in l10n.catalog.keys {
-            let name = String(phrase.key.drop { $0 != "." }.dropFirst())
-            if phrase.key.hasPrefix("page.") {
-                json.field(name, l10n.say(.member(name, of: "page")))
-            } else if phrase.key.hasPrefix("firstMinute."), live?.isPlayground == true {
-                json.field(phrase.key, l10n.say(.member(name, of: "firstMinute")))
             }
         }
     }

@@ -1,41 +1,59 @@
 import Localization
 import RaftSim
+import TerminalUI
 
-/// The web engine and the messages that it needs, for one page or for a whole site.
+/// The browser engine with its language and its theme, for one page or for a whole site.
 package struct PageEngineFile {
     static let name = "engine.js"
 
-    /// The largest families of messages, which are omitted because the engine never uses them.
-    private static let unusedFamilies: Set<Substring> = [
-        "action", "bug", "cli", "difference", "explain", "firstMinute", "help", "incident",
-        "inspect", "notice", "rule", "ruleSource", "screen",
-    ]
-
     private let module: String
+    /// The requests that the module gets before it opens anything.
+    private var setup: [[String]] = []
+    /// Its file beside the pages; nil if each page contains it.
+    private var address: String?
 
     /// - Parameter module: the WebAssembly module, compressed with gzip and encoded in Base64.
     package init(module: String) { self.module = module }
 
-    /// Its query keeps a browser from using the cached engine or messages of an earlier export.
-    func address(_ catalog: MessageCatalog) -> String {
-        var digest = Digest()
-        digest.add(Array(script(catalog).utf8))
-        return "\(Self.name)?\(String(digest.bits, radix: 16))"
+    /// The module has English and the built-in themes. Of any other theme, it only learns whether
+    /// that is light or dark.
+    package func using(_ catalog: MessageCatalog, theme: String?) -> PageEngineFile {
+        let english = MessageCatalog.english
+        let isEnglish: Bool = catalog.keys.allSatisfy {
+            catalog.rows(of: $0) == english.rows(of: $0)
+        }
+        var engine = self
+        if !isEnglish {
+            engine.setup = catalog.keys.flatMap(catalog.rows).map { ["learn"] + $0 } + [["speak"]]
+        }
+        if let theme, BuiltInThemes.all.contains(where: { $0.name == theme }) {
+            engine.setup.append(["theme", theme])
+        }
+        return engine
     }
+
+    /// The same engine for pages that load it from `script`, and only when a reader needs it.
+    var shared: PageEngineFile {
+        var digest = Digest()
+        digest.add(Array(script.utf8))
+        var engine = self
+        // The query keeps a browser from using the cached file of an earlier export.
+        engine.address = "\(Self.name)?\(String(digest.bits, radix: 16))"
+        return engine
+    }
+
+    var isShared: Bool { address != nil }
 
     /// A page on disk may not fetch a file, but it may load a script.
-    func script(_ catalog: MessageCatalog) -> String {
-        var json = JSONText()
-        json.object { write(catalog, to: &$0) }
-        return "window.sharedEngine = \(json.text);\n"
+    var script: String { "window.sharedEngine = \(JSONText.object(writeContents));\n" }
+
+    func write(to json: inout JSONText) {
+        if let address { json.field("file", address) } else { writeContents(to: &json) }
     }
 
-    func write(_ catalog: MessageCatalog, to json: inout JSONText) {
-        let used = catalog.keys.filter { phrase in
-            !Self.unusedFamilies.contains(phrase.key.prefix { $0 != "." })
-        }
-        json.array("language", of: used.flatMap(catalog.rows)) { json, row in
-            json.array { json in row.forEach { json.value($0) } }
+    private func writeContents(to json: inout JSONText) {
+        json.array("setup", of: setup) { json, request in
+            json.array { json in request.forEach { json.value($0) } }
         }
         json.field("engine", raw: "\"\(module)\"")
     }

@@ -2,8 +2,12 @@ import RaftSim
 import TerminalUI
 import Visualizer
 
-/// The side view of each page, as the terminal draws it, in both of a web page's color schemes.
+/// The side view of each page, as the terminal draws it: for a laptop and for a phone, and in both
+/// of a web page's color schemes.
 struct PageSideViews {
+    /// The CSS class of each figure, and its columns.
+    private static let widths: KeyValuePairs<String, Int> = ["wide": 80, "narrow": 60]
+
     private var figures: [Range<Int>: String] = [:]
 
     init() {}
@@ -23,15 +27,18 @@ struct PageSideViews {
             if let item = leg.item { camera.note(item) }
             guard let page = leg.page else { continue }
             camera.show(page)
-            guard !page.captions.isEmpty, let figure = PageFigure(sideViewOf: camera.picture) else {
-                continue
-            }
+            guard !page.captions.isEmpty else { continue }
             var html = SVGWriter()
-            html.element("figure", ["class": "side"]) { html in
-                for theme in [dark, light] {
-                    html.add(
-                        drawn: ScreenSVG(theme: theme, title: figure.description).svg(
-                            figure.picture))
+            for (width, columns) in Self.widths {
+                guard let figure = PageFigure(sideViewOf: camera.picture, columns: columns) else {
+                    continue
+                }
+                html.element("figure", ["class": "side \(width)"]) { html in
+                    for theme in [dark, light] {
+                        html.add(
+                            drawn: ScreenSVG(theme: theme, title: figure.description).svg(
+                                figure.picture))
+                    }
                 }
             }
             figures[page.items] = html.text

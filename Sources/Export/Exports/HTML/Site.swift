@@ -8,28 +8,31 @@ package struct Site {
     package struct Page {
         /// The heading that it has above it in the index; nil for none.
         let section: String?
-        let name, summary: String
+        let name: String
         let script: ExportSource
-        let isPlayground: Bool
+        /// The built-in lesson that it shows, if any.
+        let lesson: String?
 
-        package init(
-            _ script: ExportSource, name: String, summary: String, section: String?,
-            isPlayground: Bool
-        ) {
-            (self.script, self.name, self.summary) = (script, name, summary)
-            (self.section, self.isPlayground) = (section, isPlayground)
+        package init(_ script: ExportSource, name: String, lesson: String?, section: String?) {
+            self.script = script
+            self.name = name
+            self.lesson = lesson
+            self.section = section
         }
 
         var title: String { script.title ?? name }
     }
 
     package static let indexName = "index.html"
+    private static let playgroundName = "playground.html"
 
+    /// The address of Raftarium's source code, if it is known.
+    package var repository: String?
     private let pages: [Page]
     private let title: String
     private let fileNames: [String]
     private let engine: PageEngineFile?
-    private let engineAddress: String?
+    private let hasPlayground: Bool
     private let catalog: MessageCatalog
     private let theme: Theme?
     private let dark, light: Theme
@@ -39,16 +42,15 @@ package struct Site {
     ///   - engine: nil for pages that can only be read.
     ///   - theme: nil for `dark` or `light`, as each reader prefers.
     package init(
-        _ pages: [Page], title: String? = nil, engine: PageEngineFile?, catalog: MessageCatalog,
-        dark: Theme, light: Theme, theme: Theme?
+        _ pages: [Page], title: String? = nil, engine: PageEngineFile?, hasPlayground: Bool,
+        catalog: MessageCatalog, dark: Theme, light: Theme, theme: Theme?
     ) {
         self.title = title ?? catalog.say("site.title")
         (self.dark, self.light) = (dark, light)
-        (self.pages, self.engine, self.catalog, self.theme) = (pages, engine, catalog, theme)
-        engineAddress = engine?.address(catalog)
-        fileNames = pages.reduce(into: []) {
-            $0.append(Site.fileName(for: $1.isPlayground ? "playground" : $1.name, besides: $0))
-        }
+        (self.pages, self.catalog, self.theme) = (pages, catalog, theme)
+        self.engine = engine?.shared
+        self.hasPlayground = hasPlayground && engine != nil
+        fileNames = pages.reduce(into: []) { $0.append(Site.fileName(for: $1.name, besides: $0)) }
     }
 
     /// A name that needs no escaping in a link, and is unique even where case doesn't count.
@@ -65,18 +67,32 @@ package struct Site {
 
     package var files: [(name: String, text: String)] {
         var files: [(String, String)] = pages.indices.map { (fileNames[$0], html(ofPage: $0)) }
-        if let engine { files.append((PageEngineFile.name, engine.script(catalog))) }
+        if let engine { files.append((PageEngineFile.name, engine.script)) }
+        if let engine, hasPlayground { files.append((Site.playgroundName, playground(engine))) }
         return files + [(Site.indexName, index)]
+    }
+
+    private var colors: String { PageStyle.colors(dark: dark, light: light, chosen: theme) }
+
+    private func playground(_ engine: PageEngineFile) -> String {
+        var links = SVGWriter()
+        links.element("a", ["href": Site.indexName], words: catalog.say("site.index"))
+        addRepositoryLink(to: &links)
+        return ScreenPage.playground(
+            engine: engine, rules: nil, catalog: catalog, colors: colors, links: links.text)
+    }
+
+    private func addRepositoryLink(to html: inout SVGWriter) {
+        guard let repository else { return }
+        html.element(
+            "a", ["class": "repository", "href": repository], words: catalog.say("site.repository"))
     }
 
     private func html(ofPage number: Int) -> String {
         let page = pages[number]
         // A cluster from a log or from attached code can only be watched.
         let live: LivePage? = engine.flatMap {
-            page.script.history.world.isObserved
-                ? nil
-                : LivePage(
-                    engine: $0, isPlayground: page.isPlayground, engineAddress: engineAddress)
+            page.script.history.world.isObserved ? nil : LivePage(engine: $0, lesson: page.lesson)
         }
         let html: String = HTMLPage.html(
             page.script, span: page.script.whole, name: page.name, dark: dark, light: light,
@@ -92,6 +108,7 @@ package struct Site {
     private func navigation(from number: Int) -> String {
         var html = SVGWriter()
         html.element("nav", ["class": "site"]) { html in
+            addRepositoryLink(to: &html)
             html.element("a", ["href": Site.indexName], words: catalog.say("site.index"))
             guard pages.indices.contains(number + 1) else { return }
             let label = catalog.say("site.next", ["title": pages[number + 1].title])
@@ -108,24 +125,37 @@ package struct Site {
             html.element("section") { list(section, in: &$0) }
             rest = rest.dropFirst(section.count)
         }
-        let parts: [(name: String, content: String)] = [
-            ("language", SVGWriter.escaped(catalog.code.replacing("_", with: "-"))),
-            ("title", SVGWriter.escaped(title)),
-            ("colors", PageStyle.colors(dark: dark, light: light, chosen: theme)),
+        let heading: String = HTMLPage.heading(
+            title: catalog.say("site.indexTitle", ["title": title]), description: description)
+        let parts: [HTMLPage.Part] = [
+            ("language", HTMLPage.language(of: catalog)), ("heading", heading),
+            ("title", SVGWriter.escaped(title)), ("colors", colors),
             ("introduction", introduction), ("contents", html.text),
-            ("diagramStyle", HTMLPage.file("diagram.css")), ("script", HTMLPage.diagramScript),
+            ("diagramStyle", HTMLPage.file("diagram.css")),
+            ("script", HTMLPage.diagramScript + HTMLPage.file("Screen/storage.js")),
             ("data", HTMLPage.inScript(picture)),
         ]
         return HTMLPage.fill(HTMLPage.file("index.html"), parts, catalog)
     }
 
+    private var description: String {
+        engine == nil ? catalog.say("site.forReading") : catalog.say("site.live")
+    }
+
     private var introduction: String {
         var html = SVGWriter()
-        html.element(
-            "p", words: engine == nil ? catalog.say("site.forReading") : catalog.say("site.live"))
-        guard let first = pages.first else { return html.text }
-        let label: String = catalog.say("site.start", ["title": first.title])
-        html.element("a", ["id": "start", "href": fileNames[0]], words: label)
+        html.element("p", words: description)
+        html.element("nav") { html in
+            if hasPlayground {
+                let label: String = catalog.say("site.openPlayground")
+                html.element("a", ["href": Site.playgroundName], words: label)
+            }
+            if let first = pages.first {
+                let label: String = catalog.say("site.start", ["title": first.title])
+                html.element("a", ["id": "start", "href": fileNames[0]], words: label)
+            }
+            addRepositoryLink(to: &html)
+        }
         return html.text
     }
 
@@ -146,17 +176,13 @@ package struct Site {
 
     private func list(_ section: Range<Int>, in html: inout SVGWriter) {
         if let heading = pages[section.lowerBound].section { html.element("h2", words: heading) }
-        let withSideViews: Int = pages[section].count {
-            $0.script.pages.contains { $0.focus?.view != nil }
-        }
-        if 2 * withSideViews > section.count {
-            html.element("p", words: catalog.say("site.needsWidth"))
-        }
         html.element(section.count > 1 ? "ol" : "ul") { html in
             for number in section {
-                html.element("li") { html in
-                    html.element("a", ["href": fileNames[number]], words: pages[number].title)
-                    html.element("small", words: pages[number].summary)
+                let page: Page = pages[number]
+                html.element("li", ["data-lesson": page.lesson]) { html in
+                    html.element("a", ["href": fileNames[number]], words: page.title)
+                    html.element("mark", ["hidden": ""], words: catalog.say("site.solved"))
+                    html.element("small", words: page.script.summary ?? "")
                 }
             }
         }

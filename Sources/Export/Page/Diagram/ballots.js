@@ -22,7 +22,7 @@ class BallotColumn {
       [{ text: tally, color, kind: 'strong' }],
     ], width - LABEL_GAP);
     this.cells = campaign.ballots.map((ballot) => new Paragraph([
-      [{ text: textOfBallot(ballot), color: ballot.color, kind: 'strong', message: ballot.wire?.number }],
+      [{ text: textOfBallot(ballot), color: ballot.color, kind: 'strong' }],
       ballot.detail ? [{ text: ballot.detail, color: 'dim' }] : [],
     ], this.width - 2 * PADDING));
   }
@@ -66,6 +66,6 @@ function ballotNotes({ campaigns }, id) {
     if (candidate === id) return { text: tally, color, kind: 'strong' };
     const ballot = ballots[id - 1];
     const text = `${question} ${textOfBallot(ballot)}`;
-    return { text, color: ballot.color, message: ballot.wire?.number };
+    return { text, color: ballot.color };
   });
 }

@@ -301,26 +301,6 @@ function drawLegend({ nodes, columns }, legend) {
     if (timer) add('timer', '◯');
   }
   if (columns.some((column) => column.acknowledgments)) add('acknowledged', '■□');
-  return labeledSamples(samples, legend);
-}
-
-/**
- * The legend of a cluster that plays: the commonest marks, whether or not they are drawn.
- * @param {Legend} legend
- */
-function drawFixedLegend(legend) {
-  const samples = new Map([['timer', tag('i', {}, '◯')]]);
-  for (const state of /** @type {const} */ (['memory', 'stored', 'committed', 'applied'])) {
-    samples.set(state, sampleEntry(state, 1));
-  }
-  return labeledSamples(samples, legend);
-}
-
-/**
- * @param {Map<string, string>} samples The HTML of each symbol's sample.
- * @param {Legend} legend
- */
-function labeledSamples(samples, legend) {
   return Object.entries(legend).filter(([symbol]) => samples.has(symbol))
     .map(([symbol, label]) => tag('span', {}, `${samples.get(symbol)} ${escaped(label)}`)).join('');
 }

@@ -5,7 +5,7 @@
 
 /**
  * @typedef {object} Scene
- * @property {number} stop Its stop in the player; 0 for a live cluster.
+ * @property {number} stop Its stop in the player.
  * @property {number} time
  * @property {string} headline
  * @property {string} detail
@@ -47,7 +47,6 @@
  * @property {string} [color]
  * @property {'role' | 'term' | 'strong' | 'data' | 'client' | 'snapshot' | 'chunks'} [kind]
  * @property {number} [percent] How much of a snapshot the node has.
- * @property {number} [message] The number of the message that it names.
  */
 
 /**

@@ -57,7 +57,7 @@ const ruler = /** @type {CanvasRenderingContext2D} */ (
 // The same as in diagram.css.
 const FONT_FAMILY = 'system-ui, sans-serif';
 
-/** @type {Map<string, number>} A live cluster is laid out for every frame, with mostly the same texts. */
+/** @type {Map<string, number>} An animation is laid out for every frame, with mostly the same texts. */
 const knownWidths = new Map();
 
 /** @param {string} text */
@@ -164,9 +164,8 @@ function drawLabel(label, box) {
   if (label.percent) {
     parts.push(tag('rect', { ...box, width: box.width * label.percent / 100, class: 'received' }));
   }
-  if (label.message) parts.push(tag('rect', { ...box, class: 'pill' }));
   parts.push(drawText(label.text, box.x + inset, box.y + LINE / 2, size,
     { class: isBold ? 'bold' : undefined }));
-  return tag('g', { class: label.kind, 'data-flight': label.message, ...colored(label.color) },
+  return tag('g', { class: label.kind, ...colored(label.color) },
     ...parts);
 }

@@ -64,7 +64,7 @@ function drawWire(wire, { hub, row, trunk }, time) {
   } else {
     const share = wire.state === 'held' ? 0.5 : clamped((time - wire.sentAt) / wire.duration, 0, 1);
     const { x, y } = pointAlong(points, share);
-    parts.push(tag('circle', { cx: x, cy: y, r: DOT_RADIUS, 'data-flight': wire.number }));
+    parts.push(tag('circle', { cx: x, cy: y, r: DOT_RADIUS }));
   }
   return tag('g', { class: `wire ${wire.state}`, ...colored(wire.color) }, ...parts);
 }
@@ -89,7 +89,7 @@ function wireNotes(scene, id) {
   // Heartbeats would make the lines jump, unless the picture stands still for them.
   return wiresAt(scene, id).filter((wire) => scene.isFocused || !wire.isRoutine).map((wire) => {
     const sign = isCut(wire) ? '✕' : `${scene.nodes[wire.from - 1].name} → ${scene.nodes[wire.to - 1].name}`;
-    return { text: `${sign} ${wire.labels[0]}`, color: wire.color, message: wire.number };
+    return { text: `${sign} ${wire.labels[0]}`, color: wire.color };
   });
 }
 
@@ -137,5 +137,5 @@ function drawWires(layout, time) {
 function drawWireLabel(wire, hidden, lane) {
   const box = { ...lane, x: lane.x + ARROW_LENGTH, width: lane.width - ARROW_LENGTH - TRUNKS_WIDTH };
   const text = fitting(wire.labels.map((form) => (hidden ? `${form} +${hidden}` : form)), box.width);
-  return drawLabel({ text, color: wire.color, message: wire.number }, box);
+  return drawLabel({ text, color: wire.color }, box);
 }

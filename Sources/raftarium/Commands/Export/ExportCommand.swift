@@ -54,6 +54,9 @@ struct ExportCommand: ParsableCommand, ValidatedCommand {
     @Option(help: ArgumentHelp(say("cli.export.title"), valueName: "text"))
     var title: String?
 
+    @Option(help: ArgumentHelp(say("cli.export.repository"), valueName: "url"))
+    var repository: String?
+
     @Option(help: .say("cli.export.text"))
     var text: String?
 
@@ -139,6 +142,7 @@ struct ExportCommand: ParsableCommand, ValidatedCommand {
     func validateOptions() throws {
         if let site { return try validate(site: site) }
         try reject(say("cli.export.titleAlone"), if: title != nil)
+        try reject(say("cli.export.repositoryAlone"), if: repository != nil)
         if files.count > 1 {
             throw ValidationError(say("cli.export.oneScript", ["file": files[1]]))
         }
@@ -187,6 +191,7 @@ struct ExportCommand: ParsableCommand, ValidatedCommand {
         try reject(
             say("cli.export.siteAlone"), if: !outputs.isEmpty || choosesPart || choosesFigures)
         try reject(say("cli.export.titleIsBlank"), if: title?.allSatisfy(\.isWhitespace) == true)
+        try reject(say("cli.export.badRepository"), if: repository?.hasPrefix("https://") == false)
         let isFile = folder.isEmpty || folder == "-" || TextFile.isRegular(folder)
         try reject(say("cli.export.siteNeedsFolder", ["file": folder]), if: isFile)
     }
@@ -220,11 +225,14 @@ struct ExportCommand: ParsableCommand, ValidatedCommand {
         for output in outputs { try check(output.target, for: output.kind, progress) }
         let theme = try self.theme(named: theme)
         if let site {
-            return try SiteExport(folder: site, title: title, names: files, theme: theme).run()
+            return try SiteExport(
+                folder: site, title: title, names: files, theme: theme, themeName: self.theme,
+                repository: repository
+            ).run()
         }
-        let loaded = try file.map { try ScriptSource.load($0) } ?? .playground()
-        let source = try loaded.running(under: rules)
-        if let file, ScriptSource.path(of: file) != file {
+        guard let file else { return try savePlayground(theme, progress) }
+        let source = try ScriptSource.load(file).running(under: rules)
+        if ScriptSource.path(of: file) != file {
             printError(say("cli.export.takesLast", ["file": source.name]))
         }
         // A copy needs no replay, so it succeeds even if another export would fail.
@@ -250,8 +258,8 @@ struct ExportCommand: ParsableCommand, ValidatedCommand {
         if live != nil, walkthrough.runner.history?.world.isObserved == true {
             throw reportError(say("cli.export.onlyWatched", ["file": source.name]))
         }
-        let page =
-            live == nil ? nil : LivePage(engine: try EngineFile.load(), isPlayground: file == nil)
+        let lesson: String? = rules == nil && branch == nil ? source.lessonName : nil
+        let page = live == nil ? nil : LivePage(engine: try engine(), lesson: lesson)
         do {
             var script = try source.export(walkthrough, branch: branch)
             if let compare { try script.compare(with: compare) }
@@ -261,9 +269,7 @@ struct ExportCommand: ParsableCommand, ValidatedCommand {
             try progress.showing(source.name) {
                 for output in outputs { try checkSize(output.kind, script, span) }
             }
-            // The playground has no story to tell.
-            let hasArticle: Bool =
-                file != nil && outputs.contains { $0.kind.traits.kind == .article }
+            let hasArticle: Bool = outputs.contains { $0.kind.traits.kind == .article }
             let article = progress.showing(source.name) {
                 hasArticle ? script.captioned(span) : (script: script, span: span)
             }
@@ -461,6 +467,17 @@ struct ExportCommand: ParsableCommand, ValidatedCommand {
         if ladder { options.ladders = detail.map { [$0] } ?? [.messages, .story] }
         let story: ExportSource.Span = from == nil ? script.skippingSetup(of: span) : span
         return MarkdownArticle(script, span: story, settings: settings, options: options)
+    }
+
+    private func engine() throws -> PageEngineFile {
+        try EngineFile.load().using(l10n.catalog, theme: theme)
+    }
+
+    private func savePlayground(_ theme: Theme?, _ progress: ExportProgress) throws {
+        let page: String = ScreenPage.playground(
+            engine: try engine(), rules: rules, catalog: l10n.catalog,
+            dark: .builtIn("default-dark"), light: .builtIn("default-light"), chosen: theme)
+        for output in outputs { try save(.text(page), to: output.target, as: .live, progress) }
     }
 
     private func make(

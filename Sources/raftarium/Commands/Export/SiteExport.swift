@@ -13,16 +13,18 @@ struct SiteExport {
     /// Lessons, groups and scripts; none for the courses, the exercises and the playground.
     let names: [String]
     let theme: Theme?
+    let themeName, repository: String?
 
     func run() throws {
-        let engine: PageEngineFile? = try EngineFile.loadIfInstalled()
+        let engine = try EngineFile.loadIfInstalled()?.using(l10n.catalog, theme: themeName)
         let chosen: [Site.Page] =
             try names.isEmpty
             ? defaultPages(isLive: engine != nil) : names.flatMap(pages(named:))
-        let site = Site(
-            chosen, title: title, engine: engine, catalog: l10n.catalog.withoutIDs,
-            dark: .builtIn("default-dark"),
+        var site = Site(
+            chosen, title: title, engine: engine, hasPlayground: names.isEmpty,
+            catalog: l10n.catalog.withoutIDs, dark: .builtIn("default-dark"),
             light: .builtIn("default-light"), theme: theme)
+        site.repository = repository
         let files = ExportProgress().showing(folder) { site.files }
         try SignedFiles.save(files.map { (path(of: $0.name), $0.text) }, creating: folder)
         if engine == nil { printError(say("cli.export.siteForReading")) }
@@ -45,20 +47,14 @@ struct SiteExport {
     }
 
     private func defaultPages(isLive: Bool) throws -> [Site.Page] {
-        // An exercise and the playground have little to read.
+        // An exercise has little to read.
         let groups = ScenarioLibrary.groups.filter {
             $0.style == "course" || isLive && $0.name == "exercises"
         }
-        let lessons: [Site.Page] = try groups.flatMap(pages(of:))
-        guard isLive else { return lessons }
-        return lessons + [
-            try page(.playground(), section: say("site.playgroundSection"), isPlayground: true)
-        ]
+        return try groups.flatMap(pages(of:))
     }
 
-    private func page(_ source: ScriptSource, section: String? = nil, isPlayground: Bool = false)
-        throws -> Site.Page
-    {
+    private func page(_ source: ScriptSource, section: String? = nil) throws -> Site.Page {
         do {
             let script: ExportSource = try source.export(source.run())
             try script.checkSize(
@@ -66,14 +62,9 @@ struct SiteExport {
             source.warnOfCaptions(of: script, in: script.whole)
             let name = source.publicName.dropLast(
                 source.name.hasSuffix(".raft") ? ".raft".count : 0)
-            let summary: String? =
-                isPlayground
-                ? say("site.playground")
-                : Scenario.summary(of: String(decoding: source.text, as: UTF8.self))
             return Site.Page(
-                isPlayground ? script : script.captioned(script.whole).script, name: String(name),
-                summary: summary ?? "", section: section,
-                isPlayground: isPlayground)
+                script.captioned(script.whole).script, name: String(name),
+                lesson: source.lessonName, section: section)
         } catch ExportError.tooLong(let limit) {
             throw reportError("\(source.name): \(say("site.tooLong", ["limit": limit]))")
         } catch let error as ExportError {

@@ -1,0 +1,71 @@
+import Localization
+import RaftSim
+import TerminalUI
+
+/// The program's own screen in a web page: as the playground, or on top of an article.
+package enum ScreenPage {
+    /// A page with nothing but the screen, which opens with a new cluster.
+    /// - Parameter chosen: a theme that everybody sees, instead of `dark` or `light`.
+    package static func playground(
+        engine: PageEngineFile, rules: RuleSet?, catalog: MessageCatalog, dark: Theme, light: Theme,
+        chosen: Theme?
+    ) -> String {
+        playground(
+            engine: engine, rules: rules, catalog: catalog,
+            colors: PageStyle.colors(dark: dark, light: light, chosen: chosen), links: "")
+    }
+
+    /// - Parameter links: the HTML of its links to a site's index and to the repository.
+    static func playground(
+        engine: PageEngineFile, rules: RuleSet?, catalog: MessageCatalog, colors: String,
+        links: String
+    ) -> String {
+        let data: String = JSONText.object { json in
+            json.object("words") { HTMLPage.writeWords(of: catalog, to: &$0) }
+            json.object("live") { json in
+                if let rules { json.field("rules", rules.rawValue) }
+                engine.write(to: &json)
+            }
+        }
+        let heading: String = HTMLPage.heading(
+            title: catalog.say("site.playgroundTitle"), description: catalog.say("site.playground"))
+        let own: [HTMLPage.Part] = [
+            ("language", HTMLPage.language(of: catalog)), ("heading", heading), ("colors", colors),
+            ("data", HTMLPage.inScript(data)), ("script", HTMLPage.file("basics.js") + script),
+        ]
+        return HTMLPage.fill(
+            HTMLPage.file("Screen/playground.html"),
+            own + parts(engine: engine, catalog: catalog, links: links), catalog)
+    }
+
+    /// What the screen adds to a page's template, besides `script`; empty without an engine.
+    static func parts(engine: PageEngineFile?, catalog: MessageCatalog, links: String = "")
+        -> [HTMLPage.Part]
+    {
+        guard let engine else {
+            return [("screen", ""), ("screenStyle", ""), ("engineAllowed", "")]
+        }
+        let own: [HTMLPage.Part] = [
+            ("language", HTMLPage.language(of: catalog)), ("links", links),
+            ("worker", HTMLPage.file("Screen/worker.js")),
+        ]
+        return [
+            ("screen", HTMLPage.fill(HTMLPage.file("Screen/screen.html"), own, catalog)),
+            ("screenStyle", HTMLPage.file("Screen/screen.css")),
+            ("engineAllowed", policy(for: engine)),
+        ]
+    }
+
+    static var script: String {
+        [
+            "program.js", "glyphs.js", "canvas.js", "keyboard.js", "pointer.js", "storage.js",
+            "sessions.js", "sharing.js", "terminal.js", "linear.js", "screen.js", "toolbar.js",
+            "entry.js",
+        ].map { HTMLPage.file("Screen/\($0)") }.joined(separator: "\n")
+    }
+
+    /// The rest of the page's policy for scripts. On disk, no file counts as `self`.
+    private static func policy(for engine: PageEngineFile) -> String {
+        " 'wasm-unsafe-eval'" + (engine.isShared ? " 'self' file:" : "") + "; worker-src blob:"
+    }
+}

@@ -1,0 +1,178 @@
+// The program's screen in a page: opens a run in a new program, and connects that to the views.
+
+// In milliseconds. A hostile script may find work that the program's own limits don't count.
+const LONGEST_OPENING = 10_000;
+
+/** @param {string} [text] It stays until the next input. */
+function showNotice(text = '') {
+  if ($('notice').textContent !== text) $('notice').textContent = text;
+}
+
+class LiveScreen {
+  /** @param {() => void} onQuit */
+  constructor(onQuit) {
+    this.onQuit = onQuit;
+    /** @type {Promise<CompiledEngine> | null} Null until it is needed. */
+    this.engine = null;
+    /** @type {TerminalLoop | null} */
+    this.loop = null;
+    /** @type {{program?: Program, isReopening?: boolean} | null} What is being opened. The present run goes on meanwhile. */
+    this.attempt = null;
+    this.hasWarnedOfStorage = false;
+    this.display = new ScreenCanvas(/** @type {HTMLCanvasElement} */ ($('cells')));
+    this.keyboard = new ScreenKeyboard((...request) => this.input(request));
+    this.pointer = new ScreenPointer(this.display, (...request) => this.input(request));
+    this.linear = new LinearView((line) => this.loop?.turn(['line', line]), () => this.input(['key', 'esc']));
+    // A click must not take the focus from the field.
+    $('terminal').addEventListener('mousedown', (event) => event.preventDefault());
+    $('terminal').addEventListener('click', () => this.focus());
+    new ResizeObserver(() => this.adapt()).observe($('terminal'));
+    window.matchMedia('(prefers-color-scheme: dark)').addEventListener('change', () => this.adapt());
+    this.followPixelRatio();
+    window.addEventListener('pagehide', () => this.loop?.sessions.save());
+  }
+
+  get isShown() { return !$('screen').hidden; }
+
+  get session() { return this.loop?.sessions.current; }
+
+  focus() { (this.linear.isChosen ? this.linear.field : this.keyboard).focus(); }
+
+  /**
+   * Returns whether it has opened. If not, a notice says why, and the present run goes on.
+   * @param {Opening | Promise<Opening>} opening
+   */
+  async open(opening) {
+    this.cancelOpening();
+    const attempt = this.attempt = {};
+    if (!this.isShown) this.linear.reset();
+    $('screen').hidden = false;
+    showNotice(say('opening'));
+    this.focus();
+    try {
+      await this.start(await opening, attempt);
+      return this.attempt === attempt;
+    } catch (error) {
+      if (this.attempt === attempt) showNotice(error instanceof Refusal ? error.message : say('noEngine'));
+      return false;
+    } finally {
+      if (this.attempt === attempt) this.cancelOpening();
+    }
+  }
+
+  /** @type {(opening: Opening, attempt: {program?: Program}) => Promise<void>} */
+  async start({ kind, text, moment = '', lesson = '', digest, origin }, attempt) {
+    this.engine ??= compileEngine(data.live);
+    const engine = await this.engine.catch((error) => {
+      // The network may be back for the next attempt.
+      this.engine = null;
+      throw error;
+    });
+    if (this.attempt !== attempt) return;
+    const program = attempt.program = new Program(engine);
+    await this.display.learnShapes(program);
+    /** @type {ScreenOutput[]} */
+    const outputs = [];
+    program.onOutput = (output) => outputs.push(output);
+    const view = this.linear.isChosen ? 'linear' : 'screen';
+    const isForeign = kind === 'script' && !digest;
+    const watchdog = isForeign ? setTimeout(() => program.stop(), LONGEST_OPENING) : undefined;
+    const state = await program.stateAfter([...this.surroundings(), ['open', view, kind, text, moment, lesson]]);
+    clearTimeout(watchdog);
+    if (!state || state.problem) throw new Refusal(say('cannotOpen', { problem: state?.problem ?? say('beyondLimits') }));
+    if (digest && digest !== state.digest) throw new Refusal(say('otherEngine'));
+    attempt.program = undefined;
+    this.run(program, state, origin);
+    outputs.forEach(program.onOutput);
+  }
+
+  /** @type {(program: Program, state: ProgramState, origin: Partial<SavedSession>) => void} */
+  run(program, state, origin) {
+    this.loop?.stop();
+    showNotice();
+    this.linear.reset();
+    this.focus();
+    program.onOutput = (output) => this.display.show(output);
+    this.loop = new TerminalLoop(program, new OpenSessions(origin, state), {
+      onState: (next) => this.show(next),
+      onStop: (notice) => this.reopen(notice),
+    });
+    this.loop.follow({ ...state, recorded: [] }, true);
+    // The window may have changed while the program was opening.
+    this.adapt();
+  }
+
+  cancelOpening() {
+    this.attempt?.program?.stop();
+    this.attempt = null;
+  }
+
+  /**
+   * Continues the session in a new program.
+   * @param {string} [notice]
+   */
+  async reopen(notice) {
+    if (!this.session) return;
+    const opened = this.open(openingOfSession(this.session));
+    if (this.attempt) this.attempt.isReopening = true;
+    showNotice(notice);
+    if (await opened) showNotice(notice);
+  }
+
+  close() {
+    this.cancelOpening();
+    this.loop?.stop();
+    this.display.clear();
+    $('screen').hidden = true;
+  }
+
+  /** @param {ProgramRequest} request */
+  input(request) {
+    if (this.attempt) {
+      // A reader who cancels a command may well press `esc` more than once.
+      if (request[1] !== 'esc' || this.attempt.isReopening) return;
+      this.cancelOpening();
+      showNotice(say('notOpened'));
+    } else if (this.loop?.isRunning) {
+      showNotice();
+      this.display.skipAnimation();
+      this.loop.send(request);
+    }
+  }
+
+  /** @param {ProgramState} state */
+  show({ isTyping = false, isPlaying, isSolved = false, copied, lines = [], clusters, hasQuit }) {
+    this.display.addClusters(clusters);
+    this.keyboard.follow(isTyping, this.display.cursorPlace);
+    this.linear.append(lines);
+    $('screen').classList.toggle('playing', Boolean(isPlaying));
+    $('screen').classList.toggle('solved', isSolved);
+    if (copied) copyText(Promise.resolve(copied));
+    if (unsavedWork.size && !this.hasWarnedOfStorage) showNotice(say('notStored'));
+    this.hasWarnedOfStorage = unsavedWork.size > 0;
+    if (!hasQuit) return;
+    this.loop?.stop();
+    this.onQuit();
+  }
+
+  /** @returns {ProgramRequest[]} What the program has to know about the window. */
+  surroundings() {
+    if (this.linear.isChosen) return [];
+    const { columns, rows } = this.display.fit($('terminal').getBoundingClientRect());
+    // The page's style has already weighed the browser's setting against its author's theme.
+    return [['size', columns, rows], ['background', getComputedStyle($('screen')).colorScheme]];
+  }
+
+  adapt() {
+    if (!this.isShown) return;
+    for (const request of this.surroundings()) this.loop?.send(request);
+  }
+
+  /** A window that moves to another monitor keeps its size, but not its pixels. */
+  followPixelRatio() {
+    window.matchMedia(`(resolution: ${window.devicePixelRatio}dppx)`).addEventListener('change', () => {
+      this.adapt();
+      this.followPixelRatio();
+    }, { once: true });
+  }
+}

@@ -1,0 +1,69 @@
+// A recording as a link or as a file. What arrives either way may be damaged, huge or hostile.
+
+const LARGEST_RECORDING = 4 * 1024 * 1024;
+// Characters. Browsers take more, but mail and chat programs may cut such a link.
+const LONGEST_LINK = 8000;
+
+/** An error whose message is meant for the reader. */
+class Refusal extends Error {}
+
+const linksWork = () => window.location.protocol.startsWith('http');
+
+/**
+ * An address of this page that opens a session at its moment; null if it would be too long.
+ * @param {SavedSession} session
+ */
+async function linkTo({ recording, moment, lesson }) {
+  // The checksum of gzip reveals a link that was damaged on its way.
+  const text = [moment, lesson ?? '', recording].join('\n');
+  const stream = new Blob([text]).stream().pipeThrough(new CompressionStream('gzip'));
+  const bytes = new Uint8Array(await new Response(stream).arrayBuffer());
+  if (bytes.length > LONGEST_LINK) return null;
+  const packed = btoa(String.fromCharCode(...bytes)).replaceAll('+', '-').replaceAll('/', '_');
+  const link = new URL(`#run=${packed.replaceAll('=', '')}`, window.location.href).href;
+  return link.length > LONGEST_LINK ? null : link;
+}
+
+/**
+ * @param {string} packed What follows `run=` in a link.
+ * @returns {Promise<Opening>}
+ */
+async function openingOfLink(packed) {
+  // This also limits what a decompression bomb yields, to about a thousand times as much.
+  if (packed.length > LONGEST_LINK) throw new Refusal(say('damagedLink'));
+  let unpacked;
+  try {
+    unpacked = await unpack(packed.replaceAll('-', '+').replaceAll('_', '/'), 'text/plain').blob();
+  } catch {
+    throw new Refusal(say('damagedLink'));
+  }
+  const [, moment, lesson, text] = /^(.*)\n(.*)\n([^]*)$/.exec(await textOfRecording(unpacked)) ?? [];
+  if (!text) throw new Refusal(say('damagedLink'));
+  return { kind: 'script', text, moment, lesson, origin: { title: say('fromLink') } };
+}
+
+/**
+ * @param {File} file
+ * @returns {Promise<Opening>}
+ */
+async function openingOfFile(file) {
+  return { kind: 'script', text: await textOfRecording(file), origin: { title: file.name } };
+}
+
+/** @param {Blob} blob */
+function textOfRecording(blob) {
+  if (blob.size > LARGEST_RECORDING) throw new Refusal(say('tooLarge', { limit: LARGEST_RECORDING >> 20 }));
+  return blob.text().catch(() => { throw new Refusal(say('unreadable')); });
+}
+
+/**
+ * Returns the name of the file.
+ * @param {SavedSession} session
+ */
+function download({ recording, lesson, path }) {
+  const page = /([\w-]+)(\.html?)?$/.exec(path ?? '')?.[1];
+  const file = `my-${lesson || page || 'session'}.raft`;
+  const href = URL.createObjectURL(new Blob([recording], { type: 'application/octet-stream' }));
+  element('a', { href, download: file }).click();
+  return file;
+}

@@ -1,0 +1,109 @@
+// One running program and its main loop: input goes in, and frames, lines and recordings come out.
+
+/**
+ * What to open. BrowserEngine.md explains the first four.
+ * @typedef {object} Opening
+ * @property {'new' | 'lesson' | 'script' | 'saved'} kind
+ * @property {string} text
+ * @property {string} [moment]
+ * @property {string} [lesson]
+ * @property {string} [digest] What the cluster's digest has to be at that moment.
+ * @property {Partial<SavedSession>} origin
+ */
+
+// In milliseconds: how often playback is saved, and how long `esc` waits for a busy program.
+const SAVE_INTERVAL = 1000;
+const CANCEL_DELAY = 700;
+
+/**
+ * @param {SavedSession} session
+ * @returns {Opening}
+ */
+function openingOfSession(session) {
+  const { recording, moment = 'end', lesson } = session;
+  // Version 1.3 saved only sessions with work.
+  return { kind: 'saved', text: recording, moment, lesson, origin: { hasWork: 'journal' in session, ...session } };
+}
+
+class TerminalLoop {
+  /**
+   * @param {Program} program
+   * @param {OpenSessions} sessions
+   * @param {object} listener
+   * @param {(state: ProgramState) => void} listener.onState
+   * @param {(notice: string) => void} listener.onStop The program is gone, but not its sessions.
+   */
+  constructor(program, sessions, listener) {
+    this.program = program;
+    this.sessions = sessions;
+    this.listener = listener;
+    /** @type {ProgramState | null} */
+    this.state = null;
+    this.isRunning = true;
+    this.lastSave = 0;
+    this.turnTimer = 0;
+    this.cancelTimer = 0;
+    /** @type {ProgramRequest[]} Input that has come during a turn. It shares the next one. */
+    this.queued = [];
+  }
+
+  /** @param {ProgramRequest} request */
+  send(request) {
+    if (!this.isRunning) return;
+    this.queued.push(request);
+    const isEscape = request[0] === 'key' && request[1] === 'esc';
+    if (!this.program.isBusy) this.turn();
+    else if (isEscape) this.cancelIfStillBusy();
+  }
+
+  /** A busy worker can't receive a key, so the only way to stop its command is to end it. */
+  cancelIfStillBusy() {
+    this.cancelTimer ||= setTimeout(() => this.fail(say('canceled')), CANCEL_DELAY);
+  }
+
+  /**
+   * Returns the new state; undefined if the program has stopped.
+   * @param {ProgramRequest} [request] One that is answered with the state.
+   */
+  async turn(request = ['turn']) {
+    if (!this.isRunning) return undefined;
+    clearTimeout(this.turnTimer);
+    const input = this.queued.splice(0);
+    const state = await this.program.stateAfter([...input, request]);
+    clearTimeout(this.cancelTimer);
+    this.cancelTimer = 0;
+    if (state) this.follow(state, input.length > 0 || request[0] !== 'turn');
+    else this.fail(say('engineStopped'));
+    return state;
+  }
+
+  /** @type {(state: ProgramState, hadInput: boolean) => void} */
+  follow(state, hadInput) {
+    this.state = state;
+    this.sessions.follow(state);
+    if (hadInput || !state.isPlaying || performance.now() > this.lastSave + SAVE_INTERVAL) {
+      this.sessions.save();
+      this.lastSave = performance.now();
+    }
+    this.listener.onState(state);
+    if (!this.isRunning || this.program.isBusy) return;
+    if (this.queued.length) this.turn();
+    else if (state.wait !== undefined) this.turnTimer = setTimeout(() => this.turn(), state.wait);
+  }
+
+  /** @param {string} notice */
+  fail(notice) {
+    if (!this.isRunning) return;
+    this.stop();
+    this.listener.onStop(notice);
+  }
+
+  stop() {
+    if (!this.isRunning) return;
+    this.isRunning = false;
+    clearTimeout(this.turnTimer);
+    clearTimeout(this.cancelTimer);
+    this.program.stop();
+    this.sessions.save();
+  }
+}

@@ -1,0 +1,44 @@
+// What every page's scripts need: its data, its messages, its elements and its address.
+
+/** @param {string} id */
+const $ = (id) => /** @type {HTMLElement} */ (document.getElementById(id));
+
+const data = JSON.parse($('data').textContent);
+
+/**
+ * A message, with its placeholders filled in as the message catalog does.
+ * @param {string} name
+ * @param {Record<string, string | number>} [values]
+ * @returns {string}
+ */
+function say(name, values = {}) {
+  /** @type {string} */
+  const message = data.words[name];
+  return message.replace(/\{(\w+)\}/g, (place, key) => `${values[key] ?? place}`);
+}
+
+/**
+ * @param {string} name
+ * @param {Record<string, string | number | null | undefined>} [attributes]
+ * @param {...(Node | string)} children
+ */
+function element(name, attributes = {}, ...children) {
+  const made = document.createElement(name);
+  for (const [key, value] of Object.entries(attributes)) {
+    if (value !== null && value !== undefined) made.setAttribute(key, `${value}`);
+  }
+  made.append(...children);
+  return made;
+}
+
+/**
+ * @param {string} hash
+ * @param {'replaceState' | 'pushState'} [change] `pushState` lets the Back button return.
+ */
+function setAddress(hash, change = 'replaceState') {
+  try {
+    if (window.location.hash !== hash) window.history[change](null, '', hash || '#');
+  } catch {
+    // An iframe may not have a URL of its own to update.
+  }
+}
