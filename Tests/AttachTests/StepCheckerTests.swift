@@ -123,6 +123,25 @@ struct StepCheckerTests {
         #expect(nodes.cluster.failure?.ruleName == (isAccepted ? nil : "matchIndex"))
     }
 
+    @Test(
+        "nobody is blamed for a matchIndex if a field of the exchange is unknown",
+        arguments: [true, false])
+    mutating func matchIndexAfterUnknownField(knowsIndex: Bool) throws {
+        try nodes.elect(1, by: 2, term: 1)
+        let leader = NodeAnswer.state(.leader, term: 1, log: [1])
+        try nodes.run(
+            "tick n1; deliver n1 -> n2; deliver n2 -> n1",
+            leader.sending(.append, to: 2, term: 1) {
+                $0.index = knowsIndex ? 0 : nil
+                $0.count = 1
+            },
+            NodeAnswer().sending(.appendReply, to: 1, term: 1) {
+                $0.isSuccess = knowsIndex ? nil : true
+            },
+            leader.with { $0.matchIndexes = [0, 1, 0] })
+        #expect(nodes.failure == nil)
+    }
+
     @Test("the follower is blamed if it accepts entries without storing them")
     mutating func acceptedWithoutStoring() throws {
         try nodes.elect(1, by: 2, term: 1)
@@ -178,6 +197,21 @@ struct StepCheckerTests {
             .state(.follower, term: 1).sending(.voteReply, to: 1, term: 1),
             .state(.candidate, term: 2), .state(.leader, term: 2))
         #expect(nodes.failure == .violation(.vote(.countedStaleVote(term: 2, voter: 1, old: 1))))
+    }
+
+    @Test("a busy leader that reaches a later term is not said to have counted an old vote")
+    mutating func busyLeaderInLaterTerm() throws {
+        var busy = NodeAnswer()
+        busy.isBusy = true
+        try nodes.run(
+            "tick n1; deliver n1 -> n2; deliver n1 -> n3; deliver n2 -> n1",
+            NodeAnswer.state(.candidate, term: 1).sending(.vote, to: 2, term: 1)
+                .sending(.vote, to: 3, term: 1),
+            .state(.follower, term: 1).sending(.voteReply, to: 1, term: 1),
+            .state(.follower, term: 1).sending(.voteReply, to: 1, term: 1),
+            .state(.leader, term: 1))
+        try nodes.run("tick n1; deliver n3 -> n1; tick n1", busy, busy, .state(.leader, term: 4))
+        #expect(nodes.cluster.failure?.rule == .majority)
     }
 
     @Test("a message of an unknown kind may have been a vote")

@@ -18,7 +18,7 @@ extension StepChecker {
         let term: Int?
         /// The candidate's term when the reply arrived; nil if it was busy.
         let receivedIn: Int?
-        /// Whether the reply may instead be a vote of another term.
+        /// Whether the reply may instead be a refusal, or a vote of another term.
         let isAmbiguous: Bool
     }
 
@@ -105,7 +105,7 @@ extension StepChecker {
         self[flight.to].grants.append(
             Grant(
                 voter: flight.from, term: term, receivedIn: receivedIn,
-                isAmbiguous: !flight.possibleTerms.isEmpty))
+                isAmbiguous: !flight.possibleTerms.isEmpty || flight.message.isSuccess == nil))
         guard let election = term ?? receivedIn else {
             return self[flight.to].hasUndatedGrant = true
         }
@@ -235,7 +235,9 @@ extension StepChecker {
                 report(.keptLeading(from: old.term, to: term), by: node)
             } else if let stale = grants.last(where: { !voters.contains($0.voter) }),
                 let old = stale.term, !stale.isAmbiguous,
-                old < term, stale.receivedIn ?? term == term
+                old < term, stale.receivedIn ?? term == term,
+                // A busy leader may instead have kept its role.
+                transition.old?.role != .leader
             {
                 let violation = VoteViolation.countedStaleVote(
                     term: term, voter: stale.voter.arrayIndex, old: old)

@@ -49,7 +49,8 @@ extension StepChecker {
             let key = NodeTerm(node: follower, term: term)
             stored[key] = max(stored[key] ?? 0, last ?? .max)
             let index = reply.statedIndex ?? (message.kind == .heartbeatReply ? 0 : .max)
-            stated[key] = max(stated[key] ?? 0, index)
+            let mayBeRejection: Bool = message.kind == .appendReply && message.isSuccess == nil
+            stated[key] = max(stated[key] ?? 0, mayBeRejection ? .max : index)
         }
     }
 
@@ -68,7 +69,9 @@ extension StepChecker {
         guard let own = self[follower].state?.log, let theirs = self[leader].state?.log else {
             return acknowledge(.max, by: follower, in: term)
         }
-        acknowledge(own.lastCommonIndex(with: theirs), by: follower, in: term)
+        // A busy leader may have entries that it has not reported yet.
+        let common: Int = self[leader].isBusy ? own.lastIndex : own.lastCommonIndex(with: theirs)
+        acknowledge(common, by: follower, in: term)
     }
 
     private mutating func acknowledge(_ index: Int, by follower: NodeID, in term: Int) {
@@ -86,6 +89,8 @@ extension StepChecker {
         for (follower, match) in zip(NodeSet(first: nodes.count), leader.matchIndexes)
         where follower != node && match > committed.base {
             let key = NodeTerm(node: follower, term: leader.term)
+            // Without knowing what the follower's replies said, neither node can be blamed.
+            guard stated[key] != .max else { continue }
             // Counting a copy of an entry that is committed already commits nothing.
             let isHarmless = match <= max(oldCommit ?? 0, committed.lastIndex)
             let limit = acknowledged[key] ?? 0
