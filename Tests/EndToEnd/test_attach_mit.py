@@ -614,14 +614,6 @@ def test_the_layouts_since_2025_need_none_of_the_testers_dependencies(fuzz, fold
     assert_passes(fuzz(40, lab=folder))
 
 
-def test_an_old_go_is_named_before_anything_is_built(program, folder):
-    script = f'#!/bin/sh\necho "$1" >> {folder}/calls\necho go version go1.24.3 linux/amd64\n'
-    write(folder / "go", script).chmod(0o755)
-    result = program.run("attach", LAB, "--fuzz", PATH=f"{folder}:{os.environ['PATH']}")
-    assert result.code == 2 and "1.25" in result.stderr and "1.24" in result.stderr
-    assert set((folder / "calls").read_text().split()) == {"version"}
-
-
 @pytest.mark.parametrize(
     "bug, lines, expected",
     [

@@ -126,9 +126,11 @@ package final class ChildProcess {
     }
 
     /// Runs a program to its end, or kills it if the current task is canceled.
+    /// - Parameter givesUp: asked many times a second; true cancels the program too.
     /// - Returns: its exit code, and what it printed to standard output and standard error.
     package static func run(
-        _ command: [String], in folder: String? = nil, environment: [String: String] = [:]
+        _ command: [String], in folder: String? = nil, environment: [String: String] = [:],
+        givesUp: () -> Bool = { false }
     ) throws(LaunchError) -> (code: Int32, output: String, errors: String) {
         let child = try ChildProcess(command, in: folder, environment: environment)
         var streams = [child.output, child.errors].map {
@@ -136,7 +138,9 @@ package final class ChildProcess {
         }
         var texts: [[UInt8]] = [[], []]
         while streams.contains(where: { $0.fd >= 0 }) {
-            if Task.isCancelled { throw LaunchError(path: command[0], code: ECANCELED) }
+            if Task.isCancelled || givesUp() {
+                throw LaunchError(path: command[0], code: ECANCELED)
+            }
             guard poll(&streams, 2, 50) > 0 else { continue }
             for index in 0..<2 where streams[index].revents != 0 {
                 if texts[index].appendRead(from: streams[index].fd) == 0 { streams[index].fd = -1 }

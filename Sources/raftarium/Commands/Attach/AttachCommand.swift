@@ -136,9 +136,10 @@ struct AttachCommand: ParsableCommand, ValidatedCommand {
         let script = try replay.map(AttachScript.init)
         let isReporting = fuzz || script != nil
         if !isReporting { try appearance.checkTerminal() }
-        let target = try target(
+        var target = try target(
             wantsStore: layer.map { $0 == .raftstore } ?? script?.hasStore ?? false)
         if test != nil, target.testWriter == nil { throw reportError(say("cli.attach.noTest")) }
+        try target.upgradeGo()
         let attachment = try launch(target)
         let greeting = attachment.adapter.greeting
         if script?.hasStore == true, !greeting.hasStore {

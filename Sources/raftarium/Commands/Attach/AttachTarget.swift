@@ -29,6 +29,14 @@ struct AttachTarget {
         }
     }
 
+    /// Has Go fetch a newer release if this code needs one.
+    mutating func upgradeGo() throws(AttachTargetError) {
+        guard case .go(var project, let fields) = source, let upgrade = GoUpgrade(for: project)
+        else { return }
+        project.environment = try GoUpgradeRun(upgrade: upgrade).run()
+        source = .go(project, fields: fields)
+    }
+
     /// The raftstore of the same checkout; nil unless it has been written.
     var store: AttachTarget? {
         guard case .go(let project, let fields) = source, case .written(let store) = project.store
@@ -165,6 +173,8 @@ final class Attachment {
 struct AttachTargetError: Error {
     /// May have several lines, with Go's own text.
     let message: String
+
+    init(message: String) { self.message = message }
 
     init(_ error: AdapterError) {
         let narrator = AttachNarrator(l10n)
