@@ -33,6 +33,16 @@ struct GoStackTracesTests {
         #expect(locations(goroutine(state, at: 102), goroutine("running"), isBusy: true) == [])
     }
 
+    @Test func onlyAWaitThatIsNotDurableStopsVirtualTime() {
+        let traces = GoStackTraces(sourceFolder: folder)
+        let harmless: String =
+            goroutine("chan send (durable), synctest bubble 1", at: 10)
+            + goroutine("sync.Mutex.Lock", at: 20)
+        #expect(traces.waitThatStopsTime(inDump: harmless) == nil)
+        let foreign: String = goroutine("sync.Mutex.Lock, synctest bubble 1", at: 30)
+        #expect(traces.waitThatStopsTime(inDump: harmless + foreign) == ["raft.go:30"])
+    }
+
     @Test func aBlockedProcessIsWhereItWaits() {
         let blocked = goroutine("chan send", at: 10, 20, 30, 40)
         #expect(locations(blocked, isBusy: false) == ["raft.go:10", "raft.go:20", "raft.go:30"])

@@ -164,7 +164,7 @@ def test_every_send_on_the_apply_channel_is_shown(attach, lab, folder):
     commands = write(folder / "commands", LATE_ENTRY)
     report = text(attach("--replay", commands, lab=lab, bug="handler-applies-snapshot", code=1))
     assert report.count("rf.applyCh <- message") == 2
-    assert "This run has something rare: a goroutine" in report.split("The failure: ")[1]
+    assert "This run needs a goroutine that is held up" in report.split("The failure: ")[1]
 
 
 def test_the_holder_of_a_read_lock_is_the_one_that_has_not_released_it(fuzz, lab):
@@ -194,7 +194,7 @@ def test_a_field_that_the_user_has_named_is_no_guess(attach, lab):
     assert "assumes that the last compacted index can be read from Raft.baseIndex." in report
     arguments += ["--field", "base=baseIndex"]
     assert "assumes" not in text(attach(*arguments, lab=lab, bug="figure-8", code=1))
-    assert report.endswith("may show the failure rarely or never.")
+    assert report.endswith("This run has only faults that Raft must tolerate.")
 
 
 # Earlier runs

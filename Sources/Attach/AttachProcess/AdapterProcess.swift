@@ -18,6 +18,8 @@ package enum AdapterError: Error, Sendable {
     package enum Limit: String, Sendable {
         /// Nodes share a channel or a timer, which virtual time does not allow.
         case sharedChannel
+        /// A goroutine waits for a lock or a channel that stops virtual time.
+        case outsideWait
         /// A file or a folder is not where the code expects it.
         case workingFolder
         /// The machine has run out of something, or the process was killed from outside.
@@ -210,7 +212,7 @@ package final class AdapterProcess: Adapter {
         requestCount += 1
         // A slow leak never makes a single request take long.
         if requestCount % 1_024 == 0, Watchdog.usesTooMuchMemory(child.usage) {
-            return interrupt(child, for: .memory)
+            return try interrupt(child, for: .memory)
         }
         // Standard error comes second, so that it has everything that was printed before an answer.
         var streams = [child.output, child.errors].map {
@@ -228,12 +230,12 @@ package final class AdapterProcess: Adapter {
             }
             if isReady, streams[0].revents != 0 {
                 guard answer.appendRead(from: child.output) != 0 else {
-                    return collectExit(of: child)
+                    return try collectExit(of: child)
                 }
                 if answer.last == UInt8(ascii: "\n") { continue }
             }
             switch watchdog.check(child.usage, printed: output.total + answer.count) {
-            case .problem(let kind): return interrupt(child, for: kind)
+            case .problem(let kind): return try interrupt(child, for: kind)
             case .cannotTell(let seconds): throw .unanswered(seconds: seconds)
             case nil: break
             }
@@ -258,23 +260,34 @@ package final class AdapterProcess: Adapter {
     }
 
     /// Ends a process that has stopped answering. SIGQUIT makes Go print where each goroutine is.
-    private func interrupt(_ child: ChildProcess, for kind: NodeProblem.Kind) -> NodeProblem {
+    private func interrupt(_ child: ChildProcess, for kind: NodeProblem.Kind)
+        throws(AdapterError) -> NodeProblem
+    {
         let isBusy = kind != .deadlock
         let thread = isBusy ? RunningThread(of: child.id) : nil
         if thread?.send(SIGQUIT) != true { child.send(SIGQUIT) }
         let trace = String(decoding: readRemainingErrors(of: child), as: UTF8.self)
         stop()
+        if kind == .deadlock { try checkVirtualTime(inDump: trace) }
         return NodeProblem(kind, locations: stackTraces.locations(inDump: trace, isBusy: isBusy))
     }
 
-    private func collectExit(of child: ChildProcess) -> NodeProblem {
+    private func collectExit(of child: ChildProcess) throws(AdapterError) -> NodeProblem {
         output.append(readRemainingErrors(of: child))
         // The clock of a process goes away with its exit code.
         endedCPUNanoseconds = cpuNanoseconds
         let wasKilled = child.exitCodeIfEnded() == 128 + SIGKILL
         let code = child.end()
         stop()
-        return stackTraces.problem(in: output.text, exitCode: code, wasKilled: wasKilled)
+        let problem = stackTraces.problem(in: output.text, exitCode: code, wasKilled: wasKilled)
+        if problem.kind == .deadlock { try checkVirtualTime(inDump: output.text) }
+        return problem
+    }
+
+    /// - Throws: if the process is stuck only because virtual time can't advance.
+    private func checkVirtualTime(inDump text: String) throws(AdapterError) {
+        guard let locations = stackTraces.waitThatStopsTime(inDump: text) else { return }
+        throw .limit(.outsideWait, NodeProblem(.deadlock, locations: locations))
     }
 
     /// Reads standard error until it is closed, for at most two seconds.

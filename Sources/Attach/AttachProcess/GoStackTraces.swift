@@ -33,6 +33,11 @@ struct GoStackTraces {
         return (suspects.first(where: \.isRunning) ?? suspects.first)?.locations ?? []
     }
 
+    /// Where a goroutine under virtual time waits for something that knows only real time.
+    func waitThatStopsTime(inDump text: String) -> [String]? {
+        goroutines(in: text.split(separator: "\n")[...]).first(where: \.stopsTime)?.locations
+    }
+
     /// The `name.go:12` that a logger put in the last line.
     func locationInLastLine(of text: String) -> [String] {
         let words = text.split(separator: "\n").last?.split { $0 == " " || $0 == "/" } ?? []
@@ -83,6 +88,11 @@ private struct Goroutine {
     var locations: [String] = []
 
     var isRunning: Bool { state.hasPrefix("runn") }
+
+    /// Time passes in a synctest bubble only while all of its goroutines are durably blocked.
+    var stopsTime: Bool {
+        isWaiting && state.contains("synctest bubble") && !state.contains("(durable)")
+    }
 
     /// Whether it sleeps or waits for another goroutine. Waiting for the garbage collector or for
     /// a write is part of being busy.

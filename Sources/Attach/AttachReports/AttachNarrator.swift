@@ -72,7 +72,7 @@ package struct AttachNarrator: Localizing {
     }
 
     /// What happened, in one sentence.
-    func headline(_ finding: AttachFinding) -> String {
+    package func headline(_ finding: AttachFinding) -> String {
         let text = sentence(finding)
         // A panic's message may have periods of its own.
         guard finding.problem == nil, let end = text.firstRange(of: ". ") else { return text }
@@ -247,11 +247,15 @@ package struct AttachNarrator: Localizing {
     /// - Parameter node: who had the problem.
     package func sentence(_ problem: NodeProblem, _ node: String) -> String {
         var text = say(.member(problem.kind.rawValue, of: "attach.problem"), ["node": node])
-        if let innermost = problem.locations.first {
+        // The explanation of a deadlock has the lines that matter, each in its role.
+        let isLocated: Bool =
+            problem.kind == .deadlock && problem.locations.contains { problem.message.contains($0) }
+        let locations: [String] = isLocated ? [] : problem.locations
+        if let innermost = locations.first {
             text = say("attach.problem.at", ["problem": text, "location": innermost])
         }
-        if problem.locations.count > 1 {
-            let callers = problem.locations.dropFirst().joined(separator: ", ")
+        if locations.count > 1 {
+            let callers = locations.dropFirst().joined(separator: ", ")
             text = say("attach.problem.calledFrom", ["problem": text, "callers": callers])
         }
         guard !problem.message.isEmpty else {

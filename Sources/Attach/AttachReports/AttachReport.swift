@@ -20,17 +20,26 @@ package struct AttachReport {
         /// The part of a store that is responsible. Nil unless a trace shows it.
         var function: LabFunction?
 
-        /// Runs the schedule once more to learn what each command did.
-        package init(_ failing: FailingSchedule, at stage: Stage, on tree: AnswerTree) {
-            self.failing = failing
+        /// Runs the schedule once more to learn what each command did, and why a deadlock arose.
+        package init(_ found: FailingSchedule, at stage: Stage, on tree: AnswerTree) {
+            var failing: FailingSchedule = found
             var cluster = AttachedCluster(
                 failing.schedule.setup, on: tree, ignoring: failing.ignoredRules,
                 recordsEvents: true)
             cluster.run(failing.schedule.commands)
             events = cluster.takeEvents()
-            circumstances =
-                failing.finding.isWarning
-                ? nil : Circumstances(of: failing, events: events, at: stage, on: tree)
+            if failing.finding.isWarning {
+                circumstances = nil
+            } else {
+                if failing.needsClockOffsets(on: tree) { failing.harshFaults.insert(.clockOffsets) }
+                circumstances = Circumstances(of: failing, events: events, at: stage, on: tree)
+            }
+            if let explained = cluster.failure, explained.isBlockage,
+                explained.isLike(failing.finding)
+            {
+                failing.finding = explained
+            }
+            self.failing = failing
         }
     }
 

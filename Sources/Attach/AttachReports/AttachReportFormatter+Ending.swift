@@ -31,8 +31,7 @@ extension AttachReportFormatter {
         return switch item.circumstances {
         case nil: nil
         case .noFault: say("attach.ending.noFault")
-        case .usualFaults where report.greeting.faults == .all: say("attach.ending.anyFaults")
-        case .usualFaults: say("attach.ending.labFaults")
+        case .usualFaults: say("attach.ending.anyFaults")
         case .pause: say("attach.pause.advice")
         case .harshFaults(let faults): say("attach.needsHarshFaults", ["faults": list(faults)])
         }

@@ -234,8 +234,12 @@ package struct AttachReportFormatter: Localizing {
         let plain = failing.schedule.lines
         let schedule = failing.isRepeatable && annotated.count == plain.count ? annotated : plain
         let account = account(of: failure)
-        var sentences = (account.overtakings + [account.trigger, narrator.sentence(finding)])
-            .compactMap { $0.map(indented) }
+        // The last message says nothing about a lock that has been held for seconds.
+        let paragraphs: [String?] =
+            finding.isBlockage
+            ? [narrator.sentence(finding)] + account.overtakings
+            : account.overtakings + [account.trigger, narrator.sentence(finding)]
+        var sentences = paragraphs.compactMap { $0.map(indented) }
         sentences += account.records.map {
             $0.wrapped(columns: columns, indent: "      ", first: "    ")
         }

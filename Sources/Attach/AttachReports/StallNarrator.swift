@@ -9,6 +9,8 @@ struct StallNarrator: Localizing {
     private var messages: MessageDescription { MessageDescription(l10n: l10n) }
 
     func sentences(_ stall: Stall) -> [String] {
+        // The other causes are only its consequences.
+        if !stall.blocked.isEmpty { return sentences(stall.blocked) + [headline(stall)] }
         if let index = stall.slowlyReached {
             // Requests that look alike have carried different entries.
             let causes = stall.causes.filter { if case .repeated = $0 { false } else { true } }
@@ -35,6 +37,24 @@ struct StallNarrator: Localizing {
     static func seconds(_ milliseconds: Int) -> String {
         let digits = milliseconds % 1_000 == 0 ? 0 : milliseconds >= 1_000 ? 1 : 2
         return (Double(milliseconds) / 1_000).fixed(digits) + " s"
+    }
+
+    private func sentences(_ blocked: [BlockedNode]) -> [String] {
+        let (first, last) = (blocked[0], blocked[blocked.count - 1])
+        let isCycle: Bool = last.blockage.callee == Int(first.node.rawValue)
+        let (node, message) = (first.node.description, first.blockage.message)
+        let cause: String =
+            isCycle
+            ? say(
+                "attach.cause.lockCycle",
+                ["node": node, "other": "\(last.node)", "message": message])
+            : say("attach.cause.lockHeld", ["node": node, "message": message])
+        return [cause]
+            + blocked.dropFirst().map {
+                say(
+                    "attach.cause.calleeBlocked",
+                    ["node": "\($0.node)", "message": $0.blockage.message])
+            }
     }
 
     private func headline(_ stall: Stall) -> String {

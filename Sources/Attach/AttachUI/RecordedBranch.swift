@@ -22,7 +22,7 @@ struct RecordedStep {
     var behavior: [Substring] {
         let others = [
             "ATTACH", "DO", "AIM", "IGNORE", "STOP", "PRINT", "PEERS", "FINDING", "WARNING",
-            "continue", "SOURCE", "TRACE", "TEXT", "FOCUS", "PAUSE", "RESUME", "STALE",
+            "continue", "SOURCE", "TRACE", "TEXT", "FOCUS", "PAUSE", "RESUME", "STALE", "DETAIL",
         ]
         return lines.filter { line in !others.contains { line.hasPrefix($0) } }
     }

@@ -92,18 +92,27 @@ struct StepWriter {
         case .finding(let finding):
             if !isCurrent { beginStep(at: event.time) }
             last.finding = finding
-            let keyword = finding.isWarning ? "WARNING" : "FINDING"
-            let node = finding.node?.traceName
-            let parts = [
-                narrator.sentence(finding), narrator.guesses(behind: finding, after.greeting),
-            ]
-            let sentence = PrintedOutput.line(
-                parts.compactMap(\.self).joined(separator: " "), limit: 1_000)
-            last.changes.append(
-                "\(keyword) \(node ?? "-") \(finding.rule?.name ?? finding.ruleName) \(sentence)")
+            last.changes += lines(for: finding)
         }
         // The quiet rest of a tick belongs to the step too.
         if event.time == last.time { last.progress = progress }
+    }
+
+    /// The headline has little room, so what it can do without is left to Why.
+    private func lines(for finding: AttachFinding) -> [String] {
+        let keyword = finding.isWarning ? "WARNING" : "FINDING"
+        let node: String = finding.node?.traceName ?? "-"
+        let whole: String = narrator.sentence(finding)
+        let headline: String = finding.isBlockage ? narrator.headline(finding) : whole
+        let details: [String] = [
+            String(whole.dropFirst(headline.count + 1)),
+            narrator.guesses(behind: finding, after.greeting) ?? "",
+        ]
+        let name: String = finding.rule?.name ?? finding.ruleName
+        return ["\(keyword) \(node) \(name) " + PrintedOutput.line(headline, limit: 1_000)]
+            + details.filter { !$0.isEmpty }.map {
+                "DETAIL " + PrintedOutput.line($0, limit: 1_000)
+            }
     }
 
     /// All nodes start in one step.

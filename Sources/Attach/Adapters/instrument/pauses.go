@@ -3,6 +3,7 @@ package main
 import (
 	"fmt"
 	"go/ast"
+	"go/token"
 	"path/filepath"
 	"strings"
 )
@@ -18,12 +19,14 @@ var pauseCalls = map[ast.Stmt]*insertion{}
 func addPausePoints(files []*source) string {
 	var table []string
 	lockers, counts := findLockers(files), map[string]int{}
+	receivers := findReceivers(files)
 	forEachFunction(files, func(file *source, function *ast.FuncDecl) {
 		name := function.Name.Name
 		for _, statement := range statementsOf(function) {
-			before := ""
-			if sends(statement) {
+			before, details := "", ""
+			if channel := sentOn(statement); channel != nil {
 				before = "send"
+				details = fmt.Sprintf(", Channel: %q, Receiver: %q", file.textOf(channel), receivers[nameOf(channel)])
 			} else if call, ok := statement.(*ast.ExprStmt); ok && lockers[nameOf(call.X)] && !lockers[name] {
 				before = "lock"
 			} else {
@@ -32,8 +35,8 @@ func addPausePoints(files []*source) string {
 			counts[name]++
 			pauseCalls[statement] = file.insert(statement.Pos(), fmt.Sprintf("zzPause(%d); ", len(table)))
 			line := lineOf(statement.Pos())
-			table = append(table, fmt.Sprintf("{Name: %q, Where: %q, Before: %q}",
-				fmt.Sprint(name, "/", counts[name]), fmt.Sprint(filepath.Base(file.path), ":", line), before))
+			table = append(table, fmt.Sprintf("{Name: %q, Where: %q, Before: %q%s}",
+				fmt.Sprint(name, "/", counts[name]), fmt.Sprint(filepath.Base(file.path), ":", line), before, details))
 		}
 	})
 	return "{" + strings.Join(table, ", ") + "}"
@@ -60,6 +63,22 @@ func findLockers(files []*source) map[string]bool {
 		}
 	})
 	return lockers
+}
+
+// findReceivers returns a function that receives from each channel, by the last part of its name.
+func findReceivers(files []*source) map[string]string {
+	receivers := map[string]string{}
+	forEachFunction(files, func(_ *source, function *ast.FuncDecl) {
+		ast.Inspect(function.Body, func(node ast.Node) bool {
+			if receive, ok := node.(*ast.UnaryExpr); ok && receive.Op == token.ARROW {
+				receivers[nameOf(receive.X)] = function.Name.Name
+			} else if loop, ok := node.(*ast.RangeStmt); ok {
+				receivers[nameOf(loop.X)] = function.Name.Name
+			}
+			return true
+		})
+	})
+	return receivers
 }
 
 func forEachFunction(files []*source, visit func(*source, *ast.FuncDecl)) {
@@ -106,15 +125,17 @@ func statementsOf(function *ast.FuncDecl) (statements []ast.Stmt) {
 	return statements
 }
 
-// sends reports whether a statement is a send, or a select with a case that sends.
-func sends(statement ast.Stmt) bool {
+// sentOn returns the channel of a send, or of a select's first case that sends, or else nil.
+func sentOn(statement ast.Stmt) ast.Expr {
 	if choice, ok := statement.(*ast.SelectStmt); ok {
 		for _, clause := range choice.Body.List {
-			if sends(clause.(*ast.CommClause).Comm) {
-				return true
+			if channel := sentOn(clause.(*ast.CommClause).Comm); channel != nil {
+				return channel
 			}
 		}
 	}
-	_, isSend := statement.(*ast.SendStmt)
-	return isSend
+	if send, ok := statement.(*ast.SendStmt); ok {
+		return send.Chan
+	}
+	return nil
 }

@@ -93,7 +93,12 @@ package struct AttachFinding: Hashable, Sendable {
     }
 
     /// Where in the code it happened, innermost first; empty if that is unknown.
-    package var locations: [String] { problem?.locations ?? [] }
+    package var locations: [String] {
+        problem?.locations ?? stall?.blocked.first?.blockage.locations ?? []
+    }
+
+    /// Whether it is a deadlock, or a lack of progress that a held lock explains.
+    package var isBlockage: Bool { problem?.kind == .deadlock || stall?.blocked.isEmpty == false }
 
     /// Whether both are probably the same bug: the same rule, or the same panic on the same line.
     package func isLike(_ other: AttachFinding) -> Bool {

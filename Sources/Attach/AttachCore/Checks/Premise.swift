@@ -36,6 +36,7 @@ extension AttachFinding {
         switch kind {
         case .violation(let violation): violation.premises
         case .observed(let violation): violation.premises
+        case .stall(let stall) where !stall.blocked.isEmpty: []
         case .stall(let stall): Premise.allCases.filter(stall.causes.flatMap(\.premises).contains)
         case .problem, .store, .endlessMessages: []
         }

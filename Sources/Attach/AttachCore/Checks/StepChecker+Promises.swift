@@ -111,6 +111,8 @@ extension StepChecker {
         guard request.kind == .append, let previous = request.index, index > previous,
             theirs != nil
         else { return }
+        // A follower may store only a part, and say so. If its leader counts on more, that shows.
+        guard !reply.message.saysMore else { return }
         // Like etcd, a node may answer an old request with its commitIndex, in a field of its own.
         let isOld: Bool = previous < transition.old?.commit ?? committed.lastIndex
         guard !isOld || reply.message.index != nil else { return }

@@ -20,6 +20,7 @@ package struct AttachedCluster {
         /// How many more messages its store handles before its next Ready; 0 outside a `batch`.
         package internal(set) var batchRoom = 0
         var batchedVotes = BatchedVotes()
+        var blockages = BlockageRecord()
     }
 
     package let setup: AttachSetup
@@ -70,6 +71,8 @@ package struct AttachedCluster {
     var proposals: [String?] = []
     /// How many steps a partial command may still take.
     var stepsLeft = Int.max
+    /// The nodes that are starting together.
+    private var starting = NodeSet()
     private let tree: AnswerTree
     private var hasUnlabeledPreVotes = false
     private var lastEventTime = 0
@@ -80,6 +83,7 @@ package struct AttachedCluster {
     static let endlessTaskCount = 1_000
 
     /// Starts all nodes.
+    /// - Parameter recordsEvents: whether the run will be shown. Only then are deadlocks explained.
     package init(
         _ setup: AttachSetup, on tree: AnswerTree, ignoring rules: Set<String> = [],
         recordsEvents: Bool = false
@@ -96,8 +100,7 @@ package struct AttachedCluster {
         let start = NodeRequest.Action.start(
             nodes: setup.nodeCount, base: setup.base, snapshotEvery: setup.snapshotEvery,
             options: setup.libraryOptions, isStrict: setup.isStrict)
-        for node in allNodes { ask(node, start) }
-        stagger(allNodes)
+        startTogether(allNodes) { $0.ask($1, start) }
     }
 
     package var allNodes: NodeSet { NodeSet(first: setup.nodeCount) }
@@ -191,6 +194,7 @@ package struct AttachedCluster {
         let answer = tree.answer(request, at: &nodes[node.arrayIndex].position)
         budget -= answer.cost
         if let state = answer.state { nodes[node.arrayIndex].state = state }
+        if action == .tick { nodes[node.arrayIndex].blockages.add(answer.blockage) }
         if !answer.paused.isEmpty { nodes[node.arrayIndex].isWaiting = true }
         if let index = answer.accepted {
             nodes[node.arrayIndex].accepted = (index, self[node].state?.term, proposals.count)
@@ -239,15 +243,39 @@ package struct AttachedCluster {
         var request = NodeRequest(node: node, draw: draw(for: node), action: action)
         request.isBatched = self[node].batchRoom > 1 && action.joinsBatch
         request.unreachable = failingSends(from: node)
+        switch action {
+        case .start:
+            request.clock = startingTime(of: node)
+            request.isQuick = greeting.isMITLab && events == nil
+        case .restart: request.clock = startingTime(of: node)
+        default: break
+        }
         return request
     }
 
-    /// Gives nodes that have just started a head start of a different number of ticks each.
-    mutating func stagger(_ started: NodeSet) {
-        guard setup.isStaggered else { return }
-        for (rank, node) in started.enumerated() {
-            for _ in 0..<(rank + setup.seed % started.count) % started.count { ask(node, .tick) }
+    /// Starts or restarts some nodes, and gives each a head start of a different number of ticks.
+    mutating func startTogether(_ group: NodeSet, _ start: (inout Self, NodeID) -> Void) {
+        starting = group
+        for node in group { start(&self, node) }
+        for node in group {
+            for _ in 0..<headStart(of: node) { ask(node, .tick) }
         }
+        starting = []
+    }
+
+    private func headStart(of node: NodeID) -> Int {
+        guard setup.isStaggered, starting.contains(node) else { return 0 }
+        let rank: Int = starting.count { $0 < node }
+        return (rank + setup.seed % starting.count) % starting.count
+    }
+
+    /// The milliseconds at which a node's clock starts, so that after its head start it shows the
+    /// same time as all others; nil if each node has a clock of its own.
+    private func startingTime(of node: NodeID) -> Int? {
+        guard setup.sharesClock else { return nil }
+        // Code that seeds its timeouts with the time should get others in each run.
+        let epoch: Int = (setup.seed % 1_000_000 + 1) * 1_000
+        return epoch + (ticks - headStart(of: node)) * greeting.tick
     }
 
     /// Timeouts depend on the node and its term rather than on the time, so that removing a command
@@ -308,6 +336,7 @@ package struct AttachedCluster {
         (nodes[node.arrayIndex].isUp, nodes[node.arrayIndex].batchRoom) = (false, 0)
         (nodes[node.arrayIndex].hasPause, nodes[node.arrayIndex].isWaiting) = (false, false)
         nodes[node.arrayIndex].batchedVotes = BatchedVotes()
+        nodes[node.arrayIndex].blockages.add(nil)
         network.failedCalls.removeAll { $0.caller == node && $0.dueAtTick > ticks + 1 }
         for call in network.openCalls where call.to == node { network.failCall(of: call) }
         network.openCalls.removeAll { $0.to == node }

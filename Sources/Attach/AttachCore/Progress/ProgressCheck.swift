@@ -38,8 +38,8 @@ struct ProgressCheck {
         cluster.apply(.release, to: cluster.network.messages)
         cluster.network.unblockCalls(among: group)
         let down = NodeSet(group.filter { !cluster[$0].isUp })
-        for node in down { cluster.restart(node) }
-        cluster.stagger(down)
+        cluster.startTogether(down) { $0.restart($1) }
+        cluster.forgetBlockages()
         (self.group, self.commits, patience) = (group, commits, cluster.deadline)
         cluster.cycleCount = 0
         (start, firstCommand) = (cluster.ticks, cluster.proposals.count + 1)
@@ -215,6 +215,7 @@ struct ProgressCheck {
     private mutating func checkAgreement(_ cluster: inout AttachedCluster) {
         guard let leader = leader(cluster) else { return }
         (start, firstCommand) = (cluster.ticks, cluster.proposals.count + 1)
+        cluster.forgetBlockages()
         cluster.traffic?.removeAll { $0.flight.message.term != reign.term }
         cluster.propose(nil, at: leader)
         while (cluster.ticks - start) * cluster.greeting.tick < ProgressCheck.agreementTime {
@@ -239,7 +240,7 @@ struct ProgressCheck {
             (proposed.tick, reign.start) = (cluster.ticks, start)
             awaitNewCommand(&cluster)
         }
-        if cluster.isRunning { cluster.report(AttachFinding(.stall(lateness))) }
+        if cluster.isRunning { cluster.report(lateness) }
     }
 
     /// Fails if the leader neglects its followers while a call to another node is blocked.
@@ -247,6 +248,7 @@ struct ProgressCheck {
         guard !isOver(cluster), let leader = leader(cluster) else { return }
         let term = cluster[leader].state?.term
         start = cluster.ticks
+        cluster.forgetBlockages()
         for _ in 0..<ProgressCheck.idleTime / cluster.greeting.tick {
             cluster.tick(only: nil)
             if let rival = group.first(where: { cluster[$0].state?.term != term }) {
@@ -256,7 +258,7 @@ struct ProgressCheck {
                 }
                 var stall = stall(.heartbeats, since: start, cluster)
                 (stall.behind, stall.causes) = ([rival], [silence])
-                return cluster.report(AttachFinding(.stall(stall)))
+                return cluster.report(stall)
             }
             cluster.settle(among: group)
         }
@@ -269,7 +271,8 @@ struct ProgressCheck {
             goal: goal, group: group == cluster.allNodes ? [] : group,
             behind: goal == .applying ? unapplied(cluster) : behind(cluster),
             index: goal == .pendingEntry ? pendingIndex(cluster) ?? 0 : 0,
-            milliseconds: (cluster.ticks - tick) * cluster.greeting.tick)
+            milliseconds: (cluster.ticks - tick) * cluster.greeting.tick,
+            blocked: cluster.blockedNodes(among: group, during: cluster.ticks - tick))
     }
 
     private func fail(
@@ -285,7 +288,7 @@ struct ProgressCheck {
         {
             stall.slowlyReached = group.map(cluster.applied).min()
         }
-        cluster.report(AttachFinding(.stall(stall)))
+        cluster.report(stall)
     }
 
     private func explainedStall(_ goal: Stall.Goal, since tick: Int, _ cluster: AttachedCluster)
@@ -304,6 +307,12 @@ struct ProgressCheck {
 }
 
 extension AttachedCluster {
+    /// A stall has a node only if that is blocked at this moment.
+    fileprivate mutating func report(_ stall: Stall) {
+        let node: NodeID? = stall.blocked.map(\.node).first { self[$0].blockages.isBlocked }
+        report(AttachFinding(.stall(stall), node: node))
+    }
+
     /// Does nothing unless the group is a majority.
     /// - Parameter group: empty for all nodes.
     mutating func checkProgress(

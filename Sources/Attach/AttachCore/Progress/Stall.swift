@@ -79,6 +79,9 @@ package struct Stall: Hashable, Sendable {
     /// For `pendingEntry`, its index.
     package var index = 0
     package var milliseconds: Int
+    /// The node whose lock explains it, and then the one for which that waits. Only a run that
+    /// records its events has any.
+    package var blocked: [BlockedNode] = []
     /// Whether the wait was ended early, because calls were going in circles.
     package var isCircling = false
     /// If the nodes were only slow and still applying commands, the index that all had reached.
@@ -99,7 +102,8 @@ package struct Stall: Hashable, Sendable {
 
     /// The rule that the first cause points to, if it points to one.
     var rule: Rule? {
-        switch causes.first {
+        guard blocked.isEmpty else { return nil }
+        return switch causes.first {
         case .neverCampaigned: .campaignAfterSilence
         case .votesIgnored: .majorityIsEnough
         case .splitVotes: .electionTimeoutRandomised

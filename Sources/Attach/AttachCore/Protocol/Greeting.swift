@@ -78,6 +78,7 @@ package struct Greeting: Hashable, Sendable {
     /// The faults that the implementation's own tests never inject.
     package var harshFaults: Set<HarshFault> {
         faults.harshFaults.union(hasStore ? [.crashesBetweenWrites] : [])
+            .union(isMITLab ? [.clockOffsets] : [])
     }
 
     /// The pause point with this name or at this location.
@@ -150,5 +151,5 @@ package enum FaultModel: String, CaseIterable, Sendable {
 
 /// A fault that Raft must tolerate, but that some labs do not test.
 package enum HarshFault: String, CaseIterable, Sendable {
-    case reordering, duplication, longDelays, clockDrift, crashesBetweenWrites
+    case reordering, duplication, longDelays, clockOffsets, clockDrift, crashesBetweenWrites
 }

@@ -11,6 +11,8 @@ package struct NodeAnswer: Hashable, Sendable {
     package var restored = 0
     package var applied: [AppliedEntry] = []
     package var problems: [NodeProblem] = []
+    /// After a tick, why goroutines have been waiting for a lock.
+    package var blockage: Blockage?
     /// The names of the points at which goroutines have begun to wait.
     package var paused: [String] = []
     /// Nil if the node has no store, or if nothing happened in it.
@@ -35,6 +37,7 @@ package struct NodeAnswer: Hashable, Sendable {
             case "restored": restored = try reader.integer()
             case "applied": applied = try reader.array(AppliedEntry.init)
             case "problems": problems = try reader.array(NodeProblem.init)
+            case "blocked": blockage = try Blockage(&reader)
             case "paused": paused = try reader.strings()
             case "store": store = try StoreReport(&reader)
             case "trace": trace = try reader.rawValue()
@@ -76,6 +79,32 @@ package struct AppliedEntry: Hashable, Sendable {
             case "command": command = try reader.integer()
             case "snapshot": isSnapshot = try reader.boolean()
             case "commands": commands = try reader.integers()
+            default: try reader.skipValue()
+            }
+        }
+    }
+}
+
+/// Why a node's goroutines have been waiting for a lock. Unlike a deadlock, that may still end.
+package struct Blockage: Hashable, Sendable {
+    /// A clause that says who holds the lock, what the holder waits for, and who needs the lock.
+    package var message = ""
+    /// Where the holder waits, innermost first.
+    package var locations: [String] = []
+    /// The number of the node for whose reply the holder waits.
+    package var callee: Int?
+
+    package init(message: String, callee: Int? = nil) {
+        self.message = message
+        self.callee = callee
+    }
+
+    init(_ reader: inout JSONReader) throws(ProtocolError) {
+        try reader.object { reader, key throws(ProtocolError) in
+            switch key {
+            case "message": message = try reader.string()
+            case "where": locations = try reader.strings()
+            case "callee": callee = try reader.integer()
             default: try reader.skipValue()
             }
         }

@@ -20,6 +20,8 @@ package struct NodeMessage: Hashable, Sendable {
     package var count: Int?
     package var commit: Int?
     package var isSuccess: Bool?
+    /// Whether a reply has further fields, which may say that it acknowledges only a part.
+    package var saysMore = false
     /// The number of the blocking RPC that this request belongs to.
     package var call: Int?
     /// The number of the blocking RPC that this reply answers.
@@ -45,6 +47,7 @@ package struct NodeMessage: Hashable, Sendable {
             case "count": count = try reader.integer()
             case "commit": commit = try reader.integer()
             case "ok": isSuccess = try reader.boolean()
+            case "saysMore": saysMore = try reader.boolean()
             case "call": call = try reader.integer()
             case "reply": reply = try reader.integer()
             case "negative": negatives = try reader.namedIntegers()

@@ -30,6 +30,10 @@ package struct NodeRequest: Hashable, Sendable {
     var isBatched = false
     /// The nodes for which a store's `Send` fails.
     var unreachable = NodeSet()
+    /// For a start or a restart, the time in milliseconds of the clock that all nodes share.
+    var clock: Int?
+    /// For a start, whether nobody will read the explanation of a deadlock.
+    var isQuick = false
     package var isTraced = false
     /// Whether the trace may leave out the later passes of long loops.
     package var isBrief = false
@@ -72,6 +76,8 @@ package struct NodeRequest: Hashable, Sendable {
         case .crash: text(#"{"do":"crash""#)
         case .restart: text(#"{"do":"restart""#)
         }
+        if let clock { number(#","clock":"#, clock) }
+        if isQuick { text(#","quick":true"#) }
         if isBatched { text(#","more":true"#) }
         if !unreachable.isEmpty {
             number(#","unreachable":"#, unreachable.reduce(0) { $0 | 1 << Int($1.rawValue) })

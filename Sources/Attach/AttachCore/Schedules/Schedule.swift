@@ -15,6 +15,8 @@ package struct AttachSetup: Hashable, Sendable {
     package var replyDelay = 0
     /// Whether nodes that start together do so one tick after another.
     package var isStaggered = false
+    /// Whether all nodes read the same time. Older recordings of MIT's lab depend on its being off.
+    package var sharesClock = false
     /// Whether to make the checks that change the course of a run, which older recordings lack.
     package var isStrict = false
     package var libraryOptions: [LibraryOption] = []
@@ -51,6 +53,7 @@ package struct AttachSetup: Hashable, Sendable {
         var setup = self
         setup.isStrict = true
         if greeting.isMITLab { (setup.blockingTime, setup.isStaggered) = (7_000, true) }
+        setup.sharesClock = greeting.isMITLab
         return setup
     }
 }
@@ -83,6 +86,7 @@ extension AttachSetup: CustomStringConvertible {
         if blockingTime > 0 { words.append("blocking=\(blockingTime)ms") }
         if replyDelay > 0 { words.append("reply-delay=\(replyDelay)ms") }
         if isStaggered { words.append("stagger=1") }
+        if sharesClock { words.append("clock=shared") }
         if isStrict { words.append("strict=1") }
         return (words + libraryOptions.map { "\($0.name)=\($0.value)" }).joined(separator: " ")
     }

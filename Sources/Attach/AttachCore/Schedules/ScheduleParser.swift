@@ -151,6 +151,7 @@ package struct ScheduleParser {
             case ("snapshot-every", 0...1_000_000): setup.snapshotEvery = value
             case _ where word == "faults=lab": setup.usesAllFaults = false
             case _ where word == "faults=all": setup.usesAllFaults = true
+            case _ where word == "clock=shared": setup.sharesClock = true
             case _ where word == "layer=raft": setup.hasStore = false
             case _ where word == "layer=raftstore": setup.hasStore = true
             default: throw error(.option)

@@ -57,9 +57,14 @@ extension GoOverlay {
         add(text: "package labrpc\n\n\(call)\n", named: "call.go", to: labrpc)
     }
 
-    /// Replaces the imports of `sync` and `time`, which are also common words in other strings.
+    /// Replaces the imports of `sync`, `time` and go-deadlock. The first two are also common words
+    /// in other strings.
     private mutating func monitorLocksAndTime(in package: GoPackage) {
-        let paths = ["sync", "time"].map { ($0, importPath(of: "mit/" + $0, from: package.folder)) }
+        let standIns = [
+            ("sync", "mit/sync"), ("time", "mit/time"),
+            ("github.com/sasha-s/go-deadlock", "mit/deadlock"),
+        ]
+        let paths = standIns.map { ($0, importPath(of: $1, from: package.folder)) }
         edit(package) { text in
             // The adapter itself uses the Persister.
             guard

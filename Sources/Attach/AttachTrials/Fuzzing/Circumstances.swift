@@ -40,7 +40,8 @@ package enum Circumstances: Equatable, Sendable {
     private static func showsInCalmRun(
         _ failure: FailingSchedule, at stage: Stage, on tree: AnswerTree
     ) -> Bool {
-        let schedule = calmSchedule(like: failure.schedule.setup, at: stage)
+        var schedule = calmSchedule(like: failure.schedule.setup, at: stage)
+        if failure.harshFaults.contains(.clockOffsets) { schedule.setup.sharesClock = true }
         guard let calm = failure.trying(schedule, on: tree)?.finding else { return false }
         // Most stalls are alike for the shrinker, but here they need the same cause too.
         return calm.rule == failure.finding.rule && calm.premises == failure.finding.premises

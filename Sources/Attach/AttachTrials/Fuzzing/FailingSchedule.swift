@@ -56,6 +56,16 @@ package struct FailingSchedule: Sendable {
         return nil
     }
 
+    /// Whether the nodes' clocks differ, and the failure doesn't show if they share one.
+    package func needsClockOffsets(on tree: AnswerTree) -> Bool {
+        guard tree.adapter.greeting.isMITLab, !schedule.setup.sharesClock, isRepeatable else {
+            return false
+        }
+        var shared = schedule
+        shared.setup.sharesClock = true
+        return trying(shared, on: tree) == nil
+    }
+
     /// The same failure with a plain delay or loss of messages in place of its pauses.
     /// - Returns: nil if it has no pause, or needs one.
     func withoutPauses(on tree: AnswerTree) -> FailingSchedule? {

@@ -129,6 +129,7 @@ private struct Trial {
         var setup = AttachSetup()
         (setup.base, setup.snapshotEvery) = (base, snapshotEvery)
         (setup.isStrict, setup.isStaggered) = (true, tree.adapter.greeting.isMITLab)
+        setup.sharesClock = tree.adapter.greeting.isMITLab
         let rules = Set(AttachFinding.ruleNames).subtracting(
             NodeProblem.Kind.allCases.filter(\.isFatal).map(\.rawValue) + ["endlessMessages"])
         cluster = AttachedCluster(setup, on: tree, ignoring: rules, recordsEvents: true)

@@ -46,6 +46,7 @@ struct ScheduleGenerator {
         style = RunPlan(run: run, greeting, stage)
         isPlain = run <= RunPlan.plainRuns
         var setup = start.timed(like: greeting)
+        if setup.usesAllFaults { setup.sharesClock = false }
         style.adjust(&setup, stage, &random)
         for (name, values) in LibraryOption.choices where greeting.options.contains(name) {
             let value = random.pick(values)

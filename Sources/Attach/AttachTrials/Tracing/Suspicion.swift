@@ -55,6 +55,7 @@ struct Suspicion {
         case .observed(.timerNeverExpired): (variables, operations) = ([.timer], [.timer])
         case .endlessMessages: (variables, operations, repeats) = ([.next], [.send], true)
         case .problem(let problem): suspect(problem)
+        case .stall(let stall) where !stall.blocked.isEmpty: node = stall.blocked.first?.node
         case .stall(let stall):
             // The first cause that names a node decides.
             node = nil

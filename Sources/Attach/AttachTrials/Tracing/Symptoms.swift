@@ -85,7 +85,7 @@ struct Symptoms {
         for name in suspicion.functions {
             add([run.last(before: after) { line, _ in line.function == name }], .failure)
         }
-        for location in finding.locations where finding.problem?.kind != .deadlock {
+        for location in finding.locations where !finding.isBlockage {
             // A stack may name a later line of a statement.
             let file = location.prefix { $0 != ":" }
             let number = Int(location.dropFirst(file.count + 1)) ?? 0
@@ -111,9 +111,13 @@ struct Symptoms {
         let all = Goroutines(after: after.request, in: run)
         // A lock matters only if somebody needs it.
         let isContended =
-            finding.problem != nil || run.requests[after.request].exchange?.answer.isBusy == true
+            finding.problem != nil || finding.isBlockage
+            || run.requests[after.request].exchange?.answer.isBusy == true
             || all.waits.contains { run[$0]?.operation == .lock }
         guard isContended || !suspicion.repeats else { return }
+        // Of several holders, the one that the finding names comes first.
+        let holders: [Place] = all.locks.map(\.holder)
+        add([holders.first { run[$0]?.location == finding.locations.first }], .failure)
         if isContended {
             add(all.locks.flatMap { [$0.holder, $0.taken] }, .failure)
             add(run.skips(of: "!unlock", before: after), .suspect)

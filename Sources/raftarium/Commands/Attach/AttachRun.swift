@@ -157,7 +157,8 @@ struct AttachRun {
         report.departure = script.recording?.departure(on: adapter, ignoring: ignoredRules)
         // The runs so far must not affect the verdict.
         adapter.stop()
-        var cluster = AttachedCluster(result.schedule.setup, on: tree, ignoring: ignoredRules)
+        var cluster = AttachedCluster(
+            result.schedule.setup, on: tree, ignoring: ignoredRules, recordsEvents: true)
         result.schedule.commands = Array(
             result.schedule.commands.prefix(cluster.run(result.schedule.commands)))
         let schedule = result.schedule

@@ -181,6 +181,8 @@ struct AttachTargetError: Error {
         switch error {
         case .launch(let error) where error.code == EACCES && error.path.hasSuffix("/adapter"):
             message = say("cli.attach.noExec", ["path": error.path])
+        case .limit(.outsideWait, let problem):
+            message = say("cli.attach.limit.outsideWait", ["place": problem.locations.first ?? "?"])
         case .limit(let limit, let problem):
             let culprit: String = say(limit == .adapter ? "cli.attach.adapter" : "cli.attach.code")
             message =

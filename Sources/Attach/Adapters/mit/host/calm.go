@@ -44,6 +44,7 @@ type calmRun struct {
 	isolated       int
 	keepsResending bool
 	commands       int64
+	ticks          int64 // of n1, which starts first
 	// The term of the entry at each index, and the index of each command, as far as Start has told.
 	terms   map[int64]int64
 	indexes map[int64]int64
@@ -64,7 +65,7 @@ func (c *calmRun) perform(fields map[string]string, save func(*profile)) {
 	c.changes, c.noOps = changePoints{}, noOpRuns{}
 	save(&profile{Points: monitor.Points()})
 	for id := 1; id <= calmNodes; id++ {
-		c.ask(protocol.Request{Do: "start", Node: id, Nodes: calmNodes})
+		c.ask(protocol.Request{Do: "start", Node: id, Nodes: calmNodes, Quick: true})
 	}
 	if c.hasFailed {
 		return
@@ -359,6 +360,7 @@ func (c *calmRun) ask(request protocol.Request) *protocol.Answer {
 		return answer
 	}
 	protocol.Seed(c.requests.Add(1))
+	c.setClock(&request)
 	if c.isGuessing && c.node(request.Node) != nil {
 		n := c.node(request.Node)
 		n.service.noOps = c.noOps
@@ -379,6 +381,18 @@ func (c *calmRun) ask(request protocol.Request) *protocol.Answer {
 		}
 	}
 	return answer
+}
+
+// setClock gives all nodes one clock, as the lab's tester does. Each begins one tick after the last.
+func (c *calmRun) setClock(request *protocol.Request) {
+	switch {
+	case request.Do == "start":
+		request.Clock = int64(request.Node) * tick.Milliseconds()
+	case request.Do == "restart":
+		request.Clock = (1 + c.ticks) * tick.Milliseconds()
+	case request.Do == "tick" && request.Node == 1:
+		c.ticks++
+	}
 }
 
 // observe shows the guesses what a node has just done.

@@ -34,7 +34,6 @@ type rpcGuesses struct {
 	term, index, logTerm, entries, commit *guess[*field]
 	heartbeatIndex, heartbeatLogTerm      *guess[*field]
 	replyTerm, ok                         *guess[*field]
-	clock, replyClock                     clockGuess
 	// Whether a node has sent it in the role that its kind calls for.
 	fitsKind         bool
 	hasSeenHeartbeat bool // in a settled cluster
@@ -64,8 +63,6 @@ func (m *messageGuesses) newRPCGuesses(handler reflect.Method) *rpcGuesses {
 		heartbeatLogTerm: newGuess(slices.Clone(terms)),
 		replyTerm:        newGuess(pick("replyTerm", reply, isInteger, ownTermName)),
 		ok:               newGuess(pick("ok", reply, isBool, agreementName)),
-		clock:            newClockGuess(args),
-		replyClock:       newClockGuess(reply),
 	}
 	for _, f := range slices.Concat(args, reply) {
 		if !token.IsExported(f.Name) {
@@ -94,7 +91,6 @@ func (m *messageGuesses) check(n *node, message protocol.Message) {
 
 func (m *messageGuesses) checkRequest(rpc rpc, n *node, args reflect.Value) {
 	g := m.byRPC[rpc]
-	g.clock.observe(args)
 	g.fitsKind = g.fitsKind || rpc.kind.isFromLeader() == n.isLeader
 	if n.probe.isDone { // A retry may have an earlier term, and a pre-vote may have the next.
 		g.term.require(func(f *field) bool { return f.number(args).Value <= n.term+1 })
@@ -175,7 +171,6 @@ func (m *messageGuesses) checkAppend(g *rpcGuesses, args reflect.Value) {
 }
 
 func (g *rpcGuesses) checkReply(kind kind, n *node, reply reflect.Value) {
-	g.replyClock.observe(reply)
 	// Many handlers leave the term at 0 in some cases, or set it before they update their own.
 	if n.term > 0 {
 		g.replyTerm.confirm(equals(reply, n.term))
@@ -198,12 +193,8 @@ func (m *messageGuesses) trustSuccess() {
 func (m *messageGuesses) conclude(p *profile) (unknowns []unknown) {
 	p.Messages = map[string]*messageLayout{}
 	byKey := func(a, b rpc) int { return cmp.Compare(a.key(), b.key()) }
-	hasClockNote := false
 	for _, rpc := range slices.SortedFunc(maps.Keys(m.byRPC), byKey) {
 		g := m.byRPC[rpc]
-		if timestamp := cmp.Or(g.clock.best(), g.replyClock.best()); timestamp != nil && !hasClockNote {
-			p.Notes, hasClockNote = append(p.Notes, clockNote(rpc.method, timestamp)), true
-		}
 		if len(g.lowercase) > 0 {
 			p.Notes = append(p.Notes, fmt.Sprintf("labrpc doesn't send fields with lowercase names, "+
 				"and %s has some: %s.", rpc.method, strings.Join(g.lowercase, ", ")))

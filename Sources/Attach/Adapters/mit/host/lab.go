@@ -27,6 +27,7 @@ type server struct {
 	id, clusterSize     int
 	snapshotEvery       int64
 	isStrict            bool
+	isQuick             bool // whether a deadlock needs no explanation
 	persister           reflect.Value
 	calls               int64
 	hasSeenSnapshot     bool  // whether its service has taken or installed one
@@ -44,6 +45,7 @@ func (l *lab) handle(request *protocol.Request, answer *protocol.Answer) {
 			clusterSize:   request.Nodes,
 			snapshotEvery: int64(request.SnapshotEvery),
 			isStrict:      request.Strict,
+			isQuick:       request.Quick,
 			persister:     reflect.New(l.makeRaft.Type().In(2).Elem()),
 		}
 	}

@@ -19,6 +19,8 @@ const (
 	tick = 25 * time.Millisecond
 	// A call that is blocked for this many ticks, with no RPC or sleep to wait for, is deadlocked.
 	deadlockTicks = 80
+	// How far apart the clocks start, if the nodes don't share one.
+	maxClockOffset = time.Hour
 )
 
 // A node is one Raft instance, from Make until it crashes. It has its own synctest bubble, and
@@ -78,6 +80,9 @@ func newNode(lab *lab, server *server) *node {
 		openCalls: map[int64]*envelope{},
 		started:   map[int64]startResult{},
 	}
+	if !server.isQuick {
+		n.monitor.IdentifyGoroutines()
+	}
 	go synctest.Test(lab.t, func(*testing.T) {
 		for request := range n.requests {
 			n.run(request)
@@ -102,7 +107,7 @@ func (n *node) handle(request *protocol.Request, answer *protocol.Answer) {
 func (n *node) run(request *protocol.Request) {
 	switch request.Do {
 	case "start", "restart":
-		n.start()
+		n.start(request.Clock)
 	case "tick":
 		n.tick()
 	case "deliver":
@@ -131,9 +136,20 @@ func (n *node) run(request *protocol.Request) {
 	}
 }
 
-func (n *node) start() {
-	// Some solutions derive their timeouts from the clock, so no two nodes may have the same time.
-	time.Sleep(time.Duration(protocol.Random() % uint64(maxClockOffset)))
+// setClock takes the cluster's time in milliseconds, or 0 if each node has a clock of its own.
+func (n *node) setClock(shared int64) {
+	random := protocol.Random()
+	if shared == 0 {
+		time.Sleep(time.Duration(random % uint64(maxClockOffset)))
+		return
+	}
+	// Some solutions seed their timeouts with the time, so no two nodes may read the same nanosecond.
+	time.Sleep(time.Duration(shared)*time.Millisecond + time.Duration(random%uint64(time.Microsecond)))
+	n.monitor.ShiftTimers(random)
+}
+
+func (n *node) start(clock int64) {
+	n.setClock(clock)
 	parameters := n.lab.makeRaft.Type()
 	peers := reflect.MakeSlice(parameters.In(0), 0, n.server.clusterSize)
 	for index := range n.server.clusterSize {
@@ -267,6 +283,9 @@ func (n *node) report(request *protocol.Request) {
 		if n.answer.Accepted.IsKnown && n.lab.profile.HidesNoOps && log != nil && slices.Contains(log.Commands, request.Command) {
 			n.answer.Accepted.Value = log.Base + 1 + int64(slices.Index(log.Commands, request.Command))
 		}
+	}
+	if request.Do == "tick" {
+		n.answer.Blocked = n.monitor.Blockage()
 	}
 	n.answer.Paused = n.monitor.TakePaused()
 	if request.Trace {

@@ -165,6 +165,7 @@ type messageLayout struct {
 	// Whether an AppendEntries without entries names a predecessor too. It is unknown if the calm run
 	// has ended early.
 	ChecksHeartbeats protocol.Flag
+	otherReplyFields []*field // nil until it is needed
 }
 
 // layout returns an RPC's layout and the name of its kind.
@@ -218,5 +219,20 @@ func (p *profile) reply(rpc rpc, args, reply reflect.Value) protocol.Message {
 		OK:   layout.OK.flag(reply),
 	}
 	layout.ReplyTerm.noteNegative(reply, "term", &message.Negative)
+	entries := layout.Entries.value(args)
+	message.SaysMore = message.OK.Value && entries.IsValid() && entries.Len() > 0 && layout.saysMore(reply)
 	return message
+}
+
+// saysMore reports whether a reply has a value in a field whose meaning is unknown.
+func (l *messageLayout) saysMore(reply reflect.Value) bool {
+	if l.otherReplyFields == nil {
+		l.otherReplyFields = slices.DeleteFunc(fieldsOf(reply.Type()), func(f *field) bool {
+			return f.Name == l.OK.Name || l.ReplyTerm != nil && f.Name == l.ReplyTerm.Name
+		})
+	}
+	return slices.ContainsFunc(l.otherReplyFields, func(f *field) bool {
+		value := f.value(reply)
+		return value.IsValid() && !value.IsZero()
+	})
 }

@@ -52,7 +52,7 @@ func (n *node) call(to int, serviceMethod string, args, reply any) bool {
 	request.To, request.Data = to, rpc.pack(body)
 	n.post(request, body)
 	var data []byte
-	monitor.Wait("Call", func() { data = <-request.result })
+	monitor.Wait("Call", to, func() { data = <-request.result })
 	if data == nil {
 		return false
 	}

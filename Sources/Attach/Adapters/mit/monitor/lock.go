@@ -10,15 +10,21 @@ type Lock struct {
 	owner       *Monitor
 	readers     int
 	hasWriter   bool
-	holders     []stack // where each holder took the lock, oldest first
+	holders     []claim // oldest first
 	wait        *wait   // what a holder is waiting for, if it is a sleep or an RPC
 	lastWait    *wait   // one that has ended since the lock was last taken
 	first, last *waiter
 }
 
+// A claim says where a goroutine has asked for a lock.
+type claim struct {
+	stack
+	goroutine int // 0 unless the monitor knows goroutines
+}
+
 type waiter struct {
+	claim
 	writes  bool
-	stack   stack
 	granted chan struct{}
 	next    *waiter
 }
@@ -46,7 +52,8 @@ func (l *Lock) isHeld() bool { return l != nil && (l.hasWriter || l.readers > 0)
 
 func (l *Lock) admits(writes bool) bool { return !l.hasWriter && (!writes || l.readers == 0) }
 
-func (l *Lock) grant(writes bool, holder stack) {
+func (l *Lock) grant(writes bool, holder claim) {
+	l.owner.contention.blockage = nil
 	l.owner.heldLocks = append(l.owner.heldLocks, l)
 	l.holders, l.lastWait = append(l.holders, holder), nil
 	if l.hasWriter = writes; !writes {
@@ -54,15 +61,16 @@ func (l *Lock) grant(writes bool, holder stack) {
 	}
 }
 
-// forgetHolder removes the caller from the holders. Go doesn't identify goroutines, so among several
-// readers that is the latest one which took the lock within the most of the same functions.
+// forgetHolder removes the caller from the holders. Among several readers, that is the latest one
+// which took the lock within the most of the same functions. If goroutines are known, only the
+// caller's own claims are compared.
 func (l *Lock) forgetHolder() {
 	own := 0
 	if len(l.holders) > 1 {
-		here := callers().frames()
+		here, goroutine, best := callers().frames(), l.owner.identify(), 0
 		for i, holder := range l.holders {
-			if commonCallers(holder.frames(), here) >= commonCallers(l.holders[own].frames(), here) {
-				own = i
+			if shared := commonCallers(holder.frames(), here); holder.goroutine == goroutine && shared >= best {
+				own, best = i, shared
 			}
 		}
 	}
@@ -82,15 +90,19 @@ func (l *Lock) Acquire(writes, waits bool) bool {
 	if m.isProbing {
 		m.raftLock, m.probeStack, m.isProbing = l, here, false
 	}
+	own := claim{here, m.identify()}
 	isFree := l.first == nil && l.admits(writes)
 	if isFree {
-		l.grant(writes, here)
+		l.grant(writes, own)
 	}
 	if isFree || !waits {
 		guard.Unlock()
 		return isFree
 	}
-	w := &waiter{writes: writes, stack: here, granted: make(chan struct{})}
+	w := &waiter{claim: own, writes: writes, granted: make(chan struct{})}
+	if m.knowsGoroutines {
+		m.awaitedLocks[own.goroutine] = l
+	}
 	if l.first == nil {
 		l.first = w
 	} else {
@@ -125,7 +137,8 @@ func (l *Lock) Release(writes bool) {
 		l.wait = nil
 	}
 	for ; l.first != nil && l.admits(l.first.writes); l.first = l.first.next {
-		l.grant(l.first.writes, l.first.stack)
+		l.grant(l.first.writes, l.first.claim)
+		delete(l.owner.awaitedLocks, l.first.goroutine)
 		close(l.first.granted)
 	}
 }

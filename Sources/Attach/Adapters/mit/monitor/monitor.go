@@ -5,6 +5,7 @@
 package monitor
 
 import (
+	"slices"
 	"sync"
 	"time"
 
@@ -40,6 +41,12 @@ type Monitor struct {
 	lastNow  time.Time
 	warned   map[string]bool
 	warnings []protocol.Problem
+
+	// Identifying each goroutine that takes a lock slows a run by a third, so a search does without.
+	knowsGoroutines bool
+	awaitedLocks    map[int]*Lock // by goroutine
+	callees         map[int]int   // the node to which each goroutine has an RPC under way
+	contention      contention
 }
 
 var (
@@ -53,6 +60,20 @@ var (
 // New returns a monitor that has seen nothing.
 func New() *Monitor {
 	return &Monitor{shared: map[*Lock]*Lock{}, pollers: map[stack]bool{}, warned: map[string]bool{}}
+}
+
+// IdentifyGoroutines lets a new monitor explain who waits for whom.
+func (m *Monitor) IdentifyGoroutines() {
+	m.knowsGoroutines = true
+	m.awaitedLocks, m.callees = map[int]*Lock{}, map[int]int{}
+}
+
+// identify returns the caller's goroutine, or 0 if the monitor doesn't know goroutines.
+func (m *Monitor) identify() int {
+	if !m.knowsGoroutines {
+		return 0
+	}
+	return currentGoroutine()
 }
 
 // Activate says that this monitor's node is the one that runs from now on.
@@ -112,7 +133,6 @@ func (m *Monitor) warn(kind, message string, where []string) {
 }
 
 // warnIfOwn warns about a wait if the goroutine that now releases the lock is the one that waited.
-// Identifying every goroutine that takes a lock would tell sooner, but slow a search by a third.
 func (m *Monitor) warnIfOwn(w *wait) {
 	if w != nil && w.goroutine == currentGoroutine() {
 		m.warn("sleepWithLock", w.call+" is called with the lock from "+w.taken.place()+" held", w.stack.lines())
@@ -123,21 +143,26 @@ func (m *Monitor) warnIfOwn(w *wait) {
 type wait struct {
 	call         string
 	stack, taken stack // where it waits, and where the lock was taken
-	goroutine    identity
+	goroutine    int
 }
 
-// Wait runs block, which takes time, on behalf of the named call in the user's code.
-func Wait(call string, block func()) {
+// Wait runs block, which takes time, on behalf of the named call in the user's code. The callee is
+// the node that an RPC goes to, and otherwise 0.
+func Wait(call string, callee int, block func()) {
 	guard.Lock()
 	m, lock := current, current.raftLock
 	m.spins = 0
+	goroutine := m.identify()
+	if m.knowsGoroutines {
+		m.noteCallee(goroutine, callee)
+	}
 	var own *wait
 	if lock.isHeld() && lock.wait == nil {
 		// The holder must have started in the same function.
 		here := callers()
 		for _, holder := range lock.holders {
 			if here.entry() == holder.entry() {
-				own = &wait{call: call, stack: here, taken: holder}
+				own = &wait{call: call, stack: here, taken: holder.stack}
 				lock.wait = own
 			}
 		}
@@ -147,9 +172,19 @@ func Wait(call string, block func()) {
 	guard.Lock()
 	defer guard.Unlock()
 	m.isFresh = true
+	delete(m.callees, goroutine)
 	if own != nil && lock.wait == own { // Otherwise, another goroutine held the lock and has released it.
 		own.goroutine = currentGoroutine()
 		lock.wait, lock.lastWait = nil, own
+	}
+}
+
+func (m *Monitor) noteCallee(goroutine, callee int) {
+	m.callees[goroutine] = callee
+	for _, lock := range m.heldLocks {
+		if slices.ContainsFunc(lock.holders, func(c claim) bool { return c.goroutine == goroutine }) {
+			m.contention.blockage = nil
+		}
 	}
 }
 
@@ -175,6 +210,9 @@ func Spin() {
 		time.Sleep(Lengthen(pollingSleep))
 	}
 }
+
+// ShiftTimers makes a node's timers fire at other nanoseconds than those of a node with the same clock.
+func (m *Monitor) ShiftTimers(random uint64) { m.timers = int64(random % timerSlot) }
 
 // Lengthen returns how long a timer that is set now for a positive duration really takes.
 func Lengthen(duration time.Duration) time.Duration {

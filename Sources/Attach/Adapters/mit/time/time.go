@@ -16,7 +16,7 @@ func Until(t Time) Duration { return t.Sub(Now()) }
 
 func Sleep(d Duration) {
 	if d = lengthen(d); d > 0 {
-		monitor.Wait("time.Sleep", func() { time.Sleep(d) })
+		monitor.Wait("time.Sleep", 0, func() { time.Sleep(d) })
 	}
 }
 

@@ -122,6 +122,7 @@ func (e *encoder) message(message *Message) {
 	e.number("count", message.Count)
 	e.number("commit", message.Commit)
 	e.flag("ok", message.OK)
+	e.flag("saysMore", Flag{true, message.SaysMore})
 	e.number("call", Number{message.Call, message.Call != 0})
 	e.number("reply", Number{message.Reply, message.Reply != 0})
 	e.binary("data", message.Data)
@@ -165,6 +166,9 @@ func (e *encoder) effects(answer *Answer) {
 	}
 	if len(answer.Problems) > 0 {
 		e.reflected("problems", answer.Problems)
+	}
+	if answer.Blocked != nil {
+		e.reflected("blocked", answer.Blocked)
 	}
 	if len(answer.Paused) > 0 {
 		e.reflected("paused", answer.Paused)

@@ -29,6 +29,9 @@ type Point struct {
 	Before string `json:"before"`          // lock, send, read, or call
 	Weight int    `json:"weight"`          // how often the fuzzer should choose it
 	After  string `json:"after,omitempty"` // the new role, if it counts only after a change
+	// For a send: its channel, and a function that receives from a channel of that name.
+	Channel  string `json:"-"`
+	Receiver string `json:"-"`
 }
 
 // Request is one line from Raftarium.
@@ -40,6 +43,8 @@ type Request struct {
 	Base          int    `json:"base"`
 	SnapshotEvery int    `json:"snapshotEvery"`
 	Strict        bool   `json:"strict"`
+	Quick         bool   `json:"quick"`
+	Clock         int64  `json:"clock"`
 	From          int    `json:"from"`
 	Data          []byte `json:"data"`
 	Call          int64  `json:"call"`
@@ -110,6 +115,7 @@ type Message struct {
 	Kind                                string
 	Term, Index, LogTerm, Count, Commit Number
 	OK                                  Flag
+	SaysMore                            bool  // whether a reply has fields that may limit what it acknowledges
 	Call, Reply                         int64 // 0 for none
 	Data                                []byte
 	Body                                interface{}      // the user's own struct, for the trace
@@ -131,6 +137,13 @@ type Problem struct {
 	Where    []string `json:"where,omitempty"`
 	Function string   `json:"function,omitempty"` // the one that has returned something wrong
 	Test     string   `json:"test,omitempty"`     // a test of the lab that it fails
+}
+
+// Blockage says why a node's goroutines have been waiting for a lock, although that may still end.
+type Blockage struct {
+	Message string   `json:"message"`
+	Where   []string `json:"where,omitempty"`
+	Callee  int      `json:"callee,omitempty"` // the node for whose reply the lock's holder waits
 }
 
 // Store is what a request did to the store around a Raft.
@@ -181,6 +194,7 @@ type Answer struct {
 	Accepted, Restored Number
 	Applied            []Applied
 	Problems           []Problem
+	Blocked            *Blockage
 	Paused             []string // the points at which goroutines have begun to wait
 	Locks              []string // for a trace: where the locks that are held were taken
 	Store              *Store

@@ -6,6 +6,7 @@ import (
 	"encoding/json"
 	"reflect"
 	"runtime"
+	"sort"
 	"strconv"
 	"strings"
 	"sync"
@@ -134,9 +135,16 @@ func result(answer *protocol.Answer) interface{} {
 	if !request.Trace {
 		return nil
 	}
+	firstAdded := len(lines)
 	for _, l := range latest {
 		l.Waits = !l.call.hasEnded
+		// A goroutine may block in any pass of a loop.
+		if l.Waits && !l.isKept && !l.call.isMuted && l.call.line == l && !l.call.isDone {
+			lines, l.isKept = append(lines, l), true
+		}
 	}
+	added := lines[firstAdded:]
+	sort.Slice(added, func(i, j int) bool { return added[i].Thread < added[j].Thread })
 	for _, l := range lines {
 		// Between two statements, only a loop that ranges over a channel can wait.
 		c, s := l.call, program.Sites[l.call.site]
@@ -320,7 +328,8 @@ func (c *Call) begin() {
 		if request.Last && cutLines > 10*lineLimit { // an endless loop
 			protocol.Abandon(result(new(protocol.Answer)))
 		}
-		if !s.Assigns {
+		mayBlock := s.Does == "put" || s.Does == "take" || s.Does == "lock"
+		if !s.Assigns && (c.isMuted || !mayBlock) {
 			return
 		}
 	}
