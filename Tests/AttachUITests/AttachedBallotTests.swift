@@ -44,7 +44,7 @@ struct AttachedBallotTests {
         let screen = try AttachedScreen(
             [.votesTwice],
             after: "isolate n3; timeout n1; settle; heal; timeout n3; deliver n3 -> n2")
-        #expect(screen.text.contains(/n2 follower.* ● yes +yes .*\n.* counted +in flight/))
+        #expect(screen.text.contains(/n2 follower.* ! yes +! yes .*\n.* counted +in flight/))
     }
 
     @Test("a leader with too few votes shows its tally, and a refusal has no invented reason")

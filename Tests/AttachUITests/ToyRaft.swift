@@ -5,7 +5,9 @@ import RaftCore
 final class ToyRaft: Adapter {
     enum Quirk {
         case forgetsVote, votesTwice, neverVotes, panicsOnPropose, hidesLog, printsColors
-        case winsOnAnyReply
+        case winsOnAnyReply, deadlocksOnPropose, guessesVote
+        /// A leader with an entry reports matchIndex 9 for n3.
+        case overratesN3
         /// As in the paper, a new leader starts at the end of its log, and so gets rejections.
         case startsAtLogEnd
         /// A reply to RequestVote has the previous term, and leaves in the node's next step.
@@ -43,6 +45,7 @@ final class ToyRaft: Adapter {
     init(_ quirks: Set<Quirk> = []) {
         self.quirks = quirks
         (greeting.name, greeting.stage) = ("Toy Raft", .persistence)
+        if quirks.contains(.guessesVote) { greeting.guessedFields[.vote] = "Raft.ballot" }
         let hello = #"{"protocol":1,"points":[{"name":"f/1","where":"toy.go:40"}]}"#
         greeting.points =
             (try? Array(hello.utf8).withUnsafeBufferPointer(Greeting.init))?.points ?? []
@@ -79,6 +82,7 @@ final class ToyRaft: Adapter {
         if state.role == .leader {
             state.matchIndexes = NodeSet(first: size).map { node.match[$0, default: 0] }
             state.nextIndexes = NodeSet(first: size).map { node.next[$0, default: 1] }
+            if quirks.contains(.overratesN3), node.log.lastIndex > 0 { state.matchIndexes[2] = 9 }
         }
         answer.state = state
         if !quirks.contains(.hidesLog) { answer.state?.log = node.log }
@@ -147,6 +151,10 @@ final class ToyRaft: Adapter {
 
     private func propose(_ command: Int) {
         guard node.state.role == .leader else { return }
+        if quirks.contains(.deadlocksOnPropose) {
+            answer.problems = [NodeProblem(.deadlock)]
+            return
+        }
         if quirks.contains(.panicsOnPropose) {
             answer.problems = [
                 NodeProblem(.panic, message: "index out of range", locations: ["log.go:127"])

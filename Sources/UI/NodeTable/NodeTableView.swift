@@ -64,7 +64,9 @@ package final class NodeTableView: Picture {
         }
         let selected: [NodeID] =
             scene.selectedEnds + [around?.first, scene.selectedCandidate].compactMap(\.self)
-        let failed: [NodeID] = all.filter { scene[$0].failure != nil }
+        let failed: [NodeID] = all.filter {
+            scene[$0].failure != nil || !scene[$0].evidence.isEmpty
+        }
         let minorities = scene.sides.filter { 2 * $0.count <= all.count }.compactMap(\.first)
         let crashed = all.filter { !scene[$0].status.isUp }.prefix(count / 3)
         let receivers: [NodeID] = all.filter {

@@ -68,6 +68,10 @@ struct RowEnds {
         let votes: VoteTable = right.votes
         guard !votes.columns.isEmpty else { return false }
         if scene.cursor.ballot?.voter == id { return true }
+        if !scene[id].evidence.isEmpty, case .votes(_, let campaigns) = scene.evidence {
+            // If the table lacks one of the votes, a note has to name both.
+            return votes.columns.count == campaigns.count || !right.sharesNoteSlot
+        }
         // A candidate's tally is in its own cell, or else in its note.
         if isLive { return votes.hasLiveColumn(of: id) || !right.sharesNoteSlot }
         let leads: Bool = scene.leaders.contains(id)

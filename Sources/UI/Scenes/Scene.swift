@@ -24,6 +24,7 @@ package final class Scene: Localizing {
     /// Nil if the page hides them.
     package let messages: SceneMessages?
     package let reservation: Reservation
+    package let evidence: FindingEvidence?
 
     let cluster: ClusterOverview
     let viewpoint: Viewpoint
@@ -50,6 +51,7 @@ package final class Scene: Localizing {
         reservation = Reservation(viewpoint, cluster)
         ballots = SceneBallots(cluster, viewpoint, l10n)
         messages = viewpoint.shows(.messages) ? SceneMessages(cluster, lost, l10n, glyphs) : nil
+        evidence = cluster.evidence
         let builder = SceneNodeBuilder(cluster, viewpoint, hasBallots: ballots != nil, l10n, glyphs)
         nodes = cluster.logs.map(builder.node)
     }

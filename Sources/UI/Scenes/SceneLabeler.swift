@@ -56,7 +56,9 @@ package struct SceneLabeler: Localizing {
             labels.append(SceneLabel(text: "\(commitName) \(commit.text(l10n))"))
             labels.append(SceneLabel(text: "\(appliedName) \(applied.text(l10n))"))
         }
-        if let progress = node.progress {
+        if let evidence = node.evidence.first {
+            labels.append(SceneLabel(text: evidence, style: .logConflict))
+        } else if let progress = node.progress {
             let text: String = say(
                 isLab ? "focus.labProgress" : "focus.progress",
                 ["match": progress.indexes.match, "next": progress.indexes.next])

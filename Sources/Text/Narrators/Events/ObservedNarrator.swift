@@ -64,7 +64,7 @@ package struct ObservedNarrator: Localizing {
         let pauses: [String] = world.pauses(of: node).map {
             say("live.isPaused", ["node": node, "place": $0])
         }
-        guard world.isStale(node) else { return pauses }
+        guard world.isStale(node), !world.isBlocked(node) else { return pauses }
         return pauses + [
             say(
                 world.awaitsSnapshotTask(node) ? "live.isInstalling" : "live.isStale",

@@ -43,6 +43,9 @@ struct NodeNotes: Localizing {
 
     private var failure: [Note] {
         let ink = Ink(.noticeError, .bold)
+        // The card is red anyway, and says if its node is blocked.
+        guard node.evidence.isEmpty else { return [Note(node.evidence, ink, .vital)] }
+        guard !node.isBlocked else { return [] }
         switch node.failure {
         case .violation: return [Note(forms("card.violated"), ink, .vital)]
         case .problem: return [Note(forms("card.failed"), ink, .vital)]
@@ -195,7 +198,9 @@ struct NodeNotes: Localizing {
 
     /// The leader's matchIndex and nextIndex for the node, while they say more than its log does.
     private var progress: [Note] {
-        guard let progress = node.repairProgress ?? node.progress else { return [] }
+        guard let progress = node.repairProgress ?? node.progress, node.evidence.isEmpty else {
+            return []
+        }
         let isSelected: Bool = scene.cursor.row == node.id
         let isReachable: Bool = scene.sides.contains {
             $0.contains(node.id) && $0.contains(progress.leader)
@@ -233,6 +238,7 @@ struct NodeNotes: Localizing {
     private var lastSeen: [Note] {
         let isRemembered: Bool =
             !node.status.isUp && !node.status.isSimulated && node.log.knownRange != nil
+            && !node.isBlocked
         return isRemembered ? [Note(forms("card.lastSeen"), .gray)] : []
     }
 

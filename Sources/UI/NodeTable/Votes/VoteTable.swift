@@ -25,6 +25,9 @@ struct VoteTable: Localizing {
     /// A page's caption may be about the comparison of two logs, which is long.
     private static let mostPitchOnPage = 26
 
+    /// An illegal vote is as red as its voter's card.
+    private static let illegalGround = Ink(.logConflict, .bright)
+
     var l10n: Localizer { scene.l10n }
     /// The screen column after it.
     var end: Int? { columns.last?.columns.upperBound }
@@ -87,13 +90,16 @@ struct VoteTable: Localizing {
             for (voter, band) in voters {
                 let isOwn: Bool = voter == column.campaign.candidate
                 let plate: StyleRole = isOwn ? .roleFollower : .border
-                let slab = Slab(columns: column.columns, band: band, ink: Ink(plate, .pale))
+                let isIllegal: Bool = scene.evidence?.includes(voter, in: column.campaign) == true
+                let ground: Ink = isIllegal ? Self.illegalGround : Ink(plate, .pale)
+                let slab = Slab(columns: column.columns, band: band, ink: ground)
                 slab.drawBody(on: &canvas)
                 if canvas.glyphs == .unicode { slab.drawBase(on: &canvas) }
-                let lines: [Phrase] =
+                var lines: [Phrase] =
                     isOwn
                     ? tallyLines(of: column, isTall: band.isTall)
                     : ballotLines(of: voter, in: column, format, isTall: band.isTall)
+                if isIllegal { lines = illegal(lines, width: column.columns.count) }
                 let top: Int = band.isTall ? band.wire - 1 : band.wire
                 for (offset, line) in lines.enumerated() {
                     canvas.center(line, in: column.columns, top + offset)
@@ -101,7 +107,7 @@ struct VoteTable: Localizing {
                 let area = Rect(
                     x: column.columns.lowerBound, y: band.text.lowerBound,
                     width: column.columns.count, height: band.text.count)
-                canvas.overlay(area, style: plate)
+                if !isIllegal { canvas.overlay(area, style: plate) }
             }
         }
         if !columns.isEmpty { canvas.marks.symbols.formUnion([.acknowledged, .counted]) }
@@ -179,6 +185,15 @@ struct VoteTable: Localizing {
             return [Phrase(answer, ink), Phrase(detail, ink == .dim ? .dim : .soft)]
         }
         return [Phrase(TextMetrics.fitting(ballot.summary, columns: room, glyphs: glyphs), ink)]
+    }
+
+    /// Without color, the mark tells it from a legal one, as on a card.
+    private func illegal(_ lines: [Phrase], width: Int) -> [Phrase] {
+        let answer: String = TextMetrics.fitting(
+            forms("ballot.illegal"), columns: width, glyphs: scene.glyphs)
+        let details: [String] = lines.dropFirst().map { $0.parts.map { $0.text }.joined() }
+        return [Phrase(answer, Self.illegalGround.bold)]
+            + details.map { Phrase($0, Self.illegalGround) }
     }
 
     private func ink(of state: SceneBallot.State, in campaign: Campaign) -> Ink {

@@ -22,6 +22,7 @@ package struct ClusterOverview {
     package let changes: StepChanges?
     /// The highest committed index. A leader may have crashed before it told anyone.
     package let committed: LogIndex
+    let evidence: FindingEvidence?
 
     /// - Parameter changes: what the last step changed.
     package init(_ world: Simulation, since changes: StepChanges? = nil) {
@@ -39,6 +40,7 @@ package struct ClusterOverview {
         quorum = world.clusterQuorum
         term = statuses.compactMap(\.term).max() ?? 0
         self.changes = changes
+        evidence = FindingEvidence(in: world)
     }
 
     /// Moves on to a later world in which only `nodes` have changed. The overview is then valid for
@@ -88,14 +90,15 @@ package struct ClusterOverview {
     /// otherwise the current one. Nil for that leader itself, and if it is unknown.
     package func progress(of node: NodeID) -> (leader: NodeState, progress: FollowerIndexes)? {
         guard let id = leader(ofTerm: status(of: node).term) ?? currentLeader,
-            id != node, let progress = world.indexes(of: node, at: id)
+            id != node, !world.isBlocked(id), let progress = world.indexes(of: node, at: id)
         else { return nil }
         return (status(of: id), progress)
     }
 
     /// The same at the current leader, which is the one that repairs logs.
     func repairProgress(of node: NodeID) -> (leader: NodeState, progress: FollowerIndexes)? {
-        guard let id = currentLeader, id != node, let progress = world.indexes(of: node, at: id)
+        guard let id = currentLeader, id != node, !world.isBlocked(id),
+            let progress = world.indexes(of: node, at: id)
         else { return nil }
         return (status(of: id), progress)
     }

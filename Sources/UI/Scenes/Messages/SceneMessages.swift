@@ -43,7 +43,16 @@ package struct SceneMessages {
     package func packet(of messages: [SceneMessage]) -> Packet {
         let flights: [Flight] = messages.map { $0.flight }
         let highest: Packet.Meaning = flights.map(meaning(of:)).max() ?? .routine
-        return Packet(flights, messages[0].progress, meaning: highest, l10n, glyphs)
+        var packet = Packet(flights, messages[0].progress, meaning: highest, l10n, glyphs)
+        if flights.contains(where: isIllegalVote) { packet.style = .noticeError }
+        return packet
+    }
+
+    private func isIllegalVote(_ flight: Flight) -> Bool {
+        guard let evidence = cluster.evidence, flight.message.kind == .voteResponse,
+            !flight.message.reject, let campaign = cluster.world.campaigns.campaign(of: flight)
+        else { return false }
+        return evidence.includes(flight.message.from, in: campaign)
     }
 
     package func packet(of lost: LostMessage) -> Packet { Packet(lost, l10n) }
@@ -67,6 +76,7 @@ package struct SceneMessages {
     /// The messages of a campaign that has failed or is forgotten decide nothing.
     private func meaning(ofVote flight: Flight) -> Packet.Meaning {
         let campaign: Campaign? = cluster.world.campaigns.campaign(of: flight)
+        if isIllegalVote(flight) { return .vote }
         guard let campaign, campaign.outcome != .ended else { return .routine }
         return flight.message.reject ? .refusal : .vote
     }

@@ -68,6 +68,7 @@ extension ClusterOverview {
     package func value(of field: NodeField, at id: NodeID) -> NodeValue? {
         let status = status(of: id)
         func number(_ value: Int?) -> NodeValue { value.map { .number($0) } ?? .unknown }
+        if isUnreadable(field, at: id) { return .unknown }
         return switch field {
         case .term: number(status.term)
         case .vote: status.vote.map { .node($0) } ?? .unknown
@@ -79,6 +80,16 @@ extension ClusterOverview {
             .work, .bugs, .persistent, .volatile, .onLeaders:
             nil
         }
+    }
+
+    /// What attached code applies is seen from outside, even while its own state can't be read.
+    private func isUnreadable(_ field: NodeField, at id: NodeID) -> Bool {
+        guard [.term, .vote, .last, .commit].contains(field) else { return false }
+        if world.isBlocked(id) { return true }
+        guard field == .commit, world.isStale(id), let commit = status(of: id).commit else {
+            return false
+        }
+        return commit < logs[id.arrayIndex].applied ?? 0
     }
 
     /// The fields of a node that the last step has changed.

@@ -29,6 +29,12 @@ package struct NodeLogNote {
         _ l10n: Localizer
     ) {
         let status = cluster.status(of: node.id)
+        if cluster.world.isBlocked(node.id) {
+            guard cluster.logs[node.id.arrayIndex].last > 0 else { return nil }
+            forms = l10n.forms("card.lastRead")
+            isUrgent = true
+            return
+        }
         guard status.isSimulated else {
             let reason: String = l10n.say(
                 cluster.world.awaitsSnapshotTask(node.id) ? "live.installingNote" : "live.staleNote"

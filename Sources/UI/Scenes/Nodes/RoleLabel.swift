@@ -20,6 +20,10 @@ package struct RoleLabel {
 
     package init(_ node: Node, in cluster: ClusterOverview, _ l10n: Localizer) {
         let status = cluster.status(of: node.id)
+        guard !cluster.world.isBlocked(node.id) else {
+            self.init([l10n.say("rows.blocked")], .rolePaused)
+            return
+        }
         guard node.isUp else {
             self.init([l10n.say("rows.crashed")], .roleDown)
             return

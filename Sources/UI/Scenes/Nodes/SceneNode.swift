@@ -35,6 +35,10 @@ package struct SceneNode {
     package let role: RoleLabel
     package var emphasis = Emphasis.whole
     package var failure: Failure?
+    /// The forms of what the finding says is wrong in its row; empty if that is in another row.
+    package var evidence: [String] = []
+    /// Whether a lock keeps it from running and from reporting its state.
+    package var isBlocked = false
 
     // MARK: Beside its name
 

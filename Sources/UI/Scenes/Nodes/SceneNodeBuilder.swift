@@ -78,6 +78,10 @@ struct SceneNodeBuilder {
         node.isSnapshotOldNews =
             viewpoint.page == nil && incomingSnapshots[id].map(cluster.world.isOldNews) == true
         node.failure = failure?.node == id ? failure?.kind : nil
+        node.isBlocked = cluster.world.isBlocked(id)
+        if let evidence = cluster.evidence, evidence.node == id {
+            node.evidence = evidence.forms(l10n)
+        }
         node.sentSnapshots = sentSnapshots.filter { $0.attempt.sender == id }
         if let page = viewpoint.page {
             add(page, to: &node)

@@ -12,6 +12,12 @@ extension Scene {
     package var tabledCampaigns: [Campaign] {
         guard cursor.ballot == nil else { return ballots?.campaigns.map(\.campaign) ?? [] }
         guard viewpoint.hasBallots, viewpoint.shows(.ballots) else { return [] }
+        // Other elections would only take the room that a finding's evidence needs.
+        switch evidence {
+        case .votes(_, let campaigns): return campaigns
+        case .matchIndex: return []
+        case nil: if cluster.world.isStoppedByBlockage { return [] }
+        }
         // The news leaves out a candidate that can't win, but it is still a candidate.
         let live: [Campaign] = cluster.world.campaigns.all.filter { $0.outcome == .running }
         let over: [Campaign] = (ballots?.campaigns ?? []).filter { shown in
@@ -76,7 +82,9 @@ extension Scene {
 
     /// Nil if it counts nothing, if that is unknown, or if the page hides it.
     package func tally(ofLeader id: NodeID) -> SceneTally? {
-        guard viewpoint.shows(.quorum), self[id].emphasis != .nothing else { return nil }
+        guard viewpoint.shows(.quorum), self[id].emphasis != .nothing, !self[id].isBlocked else {
+            return nil
+        }
         let named: ClosedRange<LogIndex>? =
             viewpoint.page?.focus.entries ?? cursor.entry.map { $0.index...$0.index }
         return SceneTally(of: id, named: named, in: cluster, l10n)

@@ -7,6 +7,7 @@ import TerminalUI
 struct DiagramBallots {
     let campaigns: [Campaign]
     let ballots: SceneBallots
+    private let evidence: FindingEvidence?
     private let nodes: NodeSet
 
     /// Enough for a split vote among all nodes of the usual cluster.
@@ -16,6 +17,7 @@ struct DiagramBallots {
     init?(_ scene: Scene) {
         guard let ballots = scene.ballots else { return nil }
         self.ballots = ballots
+        evidence = scene.evidence
         nodes = NodeSet(first: scene.nodes.count)
         let current: [Campaign] = ballots.campaigns
             .filter { $0.isCurrent || $0.campaign.id == ballots.subject }.map(\.campaign)
@@ -55,8 +57,9 @@ struct DiagramBallots {
         json.label("text", format.label(of: voter)[0])
         json.label("detail", details.first)
         json.flag("isCounted", isCounted)
-        let style: StyleRole =
+        var style: StyleRole =
             isCounted ? .messageReplyOK : campaign[voter].style(asked: campaign.style)
+        if evidence?.includes(voter, in: campaign) == true { style = .logConflict }
         json.color(style)
         guard let message = ballots.awaitedMessage(of: voter, in: campaign) else { return }
         json.object("wire") { json in

@@ -79,13 +79,22 @@ struct ObservedRowViewModel: Sendable {
                 guard !step.operands.isEmpty || step.outcome != sentence else { continue }
                 explanations.append(step.text)
             case .timer, .network(.linkChanged), .observed(.logGrew(_, count: 0)): break
+            case .observed(.killed) where world.isDeadlocked(event.node): break
             case _ where index == row.headline: break
             case _ where row.events.contains { events[$0].kind.restates(event.kind) }: break
             default: explanations.append(EventNarrator(l10n).sentence(event))
             }
         }
-        explanations +=
-            events[row.headline].kind.finding.map { RuleFormatter(l10n).hints(on: $0) } ?? []
+        guard let finding = events[row.headline].kind.finding else { return }
+        explanations += Self.details(inStep: row.step, of: world)
+        explanations += RuleFormatter(l10n).hints(on: finding)
+    }
+
+    /// What the headline leaves out of a step's findings, such as the fields that they rely on.
+    private static func details(inStep step: Int, of world: Simulation) -> [String] {
+        let keyword = "DETAIL "
+        let lines: [Substring] = world.logLine(ofStep: step)?.text.split(separator: "\n") ?? []
+        return lines.filter { $0.hasPrefix(keyword) }.map { String($0.dropFirst(keyword.count)) }
     }
 
     /// For a log: the message that the node received just before, and the row's line.
