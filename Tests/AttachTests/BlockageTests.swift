@@ -36,6 +36,18 @@ struct BlockageTests {
         #expect(nodes.cluster.failure?.node == nil)
     }
 
+    @Test("a lock that was released long ago explains nothing")
+    mutating func earlyWait() throws {
+        let stall = try stall { _, tick in tick < 120 ? Blockage(message: "waits") : nil }
+        #expect(stall.blocked.isEmpty)
+    }
+
+    @Test("a node that calls itself is named once")
+    mutating func ownCall() throws {
+        let stall = try stall { node, _ in node == 1 ? Blockage(message: "waits", callee: 1) : nil }
+        #expect(stall.blocked.map(\.node) == [NodeID(1)])
+    }
+
     @Test("a node that runs again in the end is the cause, but is not shown as blocked")
     mutating func endedWait() throws {
         let stall = try stall { node, tick in

@@ -155,6 +155,28 @@ struct StepCheckerTests {
         #expect(nodes.cluster.failure?.rule == .acknowledgeWhatMatched)
     }
 
+    @Test("the follower is not blamed if its reply may have said that it stored less")
+    mutating func partialAcknowledgment() throws {
+        try nodes.elect(1, by: 2, term: 1)
+        let leader = NodeAnswer.state(.leader, term: 1, log: [1])
+        try nodes.run(
+            "tick n1; deliver n1 -> n2; deliver n2 -> n1",
+            leader.sending(.append, to: 2, term: 1) { ($0.index, $0.count) = (0, 1) },
+            NodeAnswer().sending(.appendReply, to: 1, term: 1) { $0.saysMore = true },
+            leader.with { $0.matchIndexes = [0, 1, 0] })
+        #expect(nodes.failure == nil)
+    }
+
+    @Test("a message of an unknown kind doesn't excuse a wrong matchIndex")
+    mutating func matchIndexAfterOtherMessage() throws {
+        try nodes.elect(1, by: 2, term: 1)
+        let leader = NodeAnswer.state(.leader, term: 1, log: [1])
+        try nodes.run(
+            "tick n2; tick n1", NodeAnswer().sending(.other(name: "Forward"), to: 1, term: 1),
+            leader.sending(.append, to: 3, term: 1).with { $0.matchIndexes = [0, 1, 0] })
+        #expect(nodes.cluster.failure?.ruleName == "matchIndex")
+    }
+
     @Test("a leader that adopts a later term has not won an election, but failed to step down")
     mutating func keptLeading() throws {
         try nodes.elect(1, by: 2, term: 1)

@@ -40,12 +40,14 @@ package struct GoUpgrade {
             found >= Self.firstVersion, found < required
         else { return nil }
         self.found = found
+        // Go fetches a release that the user has named by itself.
+        if let named = GoVersion(output: setting("GOTOOLCHAIN")), named >= required { return nil }
     }
 
     /// One of Go's settings, from the environment or from `go env -w`.
     package func setting(_ name: String) -> String {
         // Either of these keeps the question from starting a download.
-        let offline = name == "GOPROXY" ? ["GOTOOLCHAIN": "local"] : ["GOPROXY": "off"]
+        let offline = name == "GOTOOLCHAIN" ? ["GOPROXY": "off"] : ["GOTOOLCHAIN": "local"]
         let variables: [String: String] = environment.merging(offline) { $1 }
         let result = try? ChildProcess.run(["go", "env", name], in: "/", environment: variables)
         return Self.firstLine(of: result?.output ?? "")

@@ -41,7 +41,7 @@ struct StallNarrator: Localizing {
 
     private func sentences(_ blocked: [BlockedNode]) -> [String] {
         let (first, last) = (blocked[0], blocked[blocked.count - 1])
-        let isCycle: Bool = last.blockage.callee == Int(first.node.rawValue)
+        let isCycle: Bool = blocked.count > 1 && last.blockage.callee == Int(first.node.rawValue)
         let (node, message) = (first.node.description, first.blockage.message)
         let cause: String =
             isCycle

@@ -135,7 +135,7 @@ extension StepChecker {
     private mutating func checkAcknowledgments(of entry: CommittedLog.Entry) {
         for follower in NodeSet(first: nodes.count) {
             let key = NodeTerm(node: follower, term: entry.committedIn)
-            guard let state = self[follower].state, stated[key] != .max,
+            guard let state = self[follower].state, !unreadable.contains(key),
                 (entry.index ..< .max).contains(acknowledged[key] ?? 0)
             else { continue }
             if let lost = self[follower].lostTail, lost.term == key.term, lost.to < entry.index,

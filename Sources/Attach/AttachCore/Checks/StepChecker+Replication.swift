@@ -49,8 +49,9 @@ extension StepChecker {
             let key = NodeTerm(node: follower, term: term)
             stored[key] = max(stored[key] ?? 0, last ?? .max)
             let index = reply.statedIndex ?? (message.kind == .heartbeatReply ? 0 : .max)
-            let mayBeRejection: Bool = message.kind == .appendReply && message.isSuccess == nil
-            stated[key] = max(stated[key] ?? 0, mayBeRejection ? .max : index)
+            stated[key] = max(stated[key] ?? 0, index)
+            if reply.isUnreadable { unreadable.insert(key) }
+            if message.saysMore { mayBePartial.insert(key) }
         }
     }
 
@@ -90,7 +91,7 @@ extension StepChecker {
         where follower != node && match > committed.base {
             let key = NodeTerm(node: follower, term: leader.term)
             // Without knowing what the follower's replies said, neither node can be blamed.
-            guard stated[key] != .max else { continue }
+            guard !unreadable.contains(key) else { continue }
             // Counting a copy of an entry that is committed already commits nothing.
             let isHarmless = match <= max(oldCommit ?? 0, committed.lastIndex)
             let limit = acknowledged[key] ?? 0
@@ -100,6 +101,8 @@ extension StepChecker {
             // The limit also allows for votes and rejections, which acknowledge nothing.
             let highest: Int? = stored[key].map { min(limit, max($0, stated[key] ?? 0)) }
             if let last = stored[key], match <= highest ?? 0 {
+                // Either the follower has lied, or the leader has ignored what it said.
+                guard !mayBePartial.contains(key) else { continue }
                 report(
                     .acceptedWithoutStoring(leader: node, match: match, last: last), by: follower,
                     isWarning: isHarmless)
@@ -116,5 +119,14 @@ extension MessageInFlight {
     /// The last index that a successful reply covers, if it or its request shows that.
     fileprivate var statedIndex: Int? {
         [message.index, request?.lastIndex].compactMap(\.self).max()
+    }
+
+    /// Whether it answers entries or a snapshot, in fields that weren't recognized.
+    fileprivate var isUnreadable: Bool {
+        switch message.kind {
+        case .appendReply: message.isSuccess == nil || statedIndex == nil
+        case .snapshotReply: statedIndex == nil
+        default: false
+        }
     }
 }

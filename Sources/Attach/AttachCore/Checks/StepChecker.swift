@@ -68,6 +68,10 @@ package struct StepChecker {
     var receivedAcknowledgments: [NodeTerm: Int] = [:]
     /// The highest index that each follower's successful replies covered; `Int.max` if unknown.
     var stated: [NodeTerm: Int] = [:]
+    /// The followers with a reply whose outcome or index is unknown.
+    var unreadable: Set<NodeTerm> = []
+    /// The followers with a reply that may have acknowledged only a part of its request.
+    var mayBePartial: Set<NodeTerm> = []
     /// The longest log that each follower had when it replied in a term; `Int.max` if unknown.
     var stored: [NodeTerm: Int] = [:]
     /// Each candidate's last entry.

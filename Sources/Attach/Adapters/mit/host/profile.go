@@ -233,6 +233,10 @@ func (l *messageLayout) saysMore(reply reflect.Value) bool {
 	}
 	return slices.ContainsFunc(l.otherReplyFields, func(f *field) bool {
 		value := f.value(reply)
-		return value.IsValid() && !value.IsZero()
+		if !value.IsValid() {
+			return false
+		}
+		meansNone := value.CanInt() && value.Int() < 0
+		return !value.IsZero() && !meansNone
 	})
 }
