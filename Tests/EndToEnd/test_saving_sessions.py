@@ -119,3 +119,9 @@ def test_a_cluster_started_from_a_log_is_recorded(program: Program, folder: Path
     lines = f"export {folder}/a.md\n:cluster nodes=3\n{WORK}"
     assert "explain with --html" in session(program, folder, lines, "explain", log, "--open").stdout
     assert "Worth keeping." in program.output("run", "last", XDG_STATE_HOME=folder)
+
+
+def test_a_log_view_opens_a_stored_story(program: Program, folder: Path) -> None:
+    log = write(folder / "a.log", "S1 becomes leader in term 2\nS2 becomes leader in term 2\n")
+    result = session(program, folder, ":shortest double-vote\n", "explain", log, "--open")
+    assert "Caption:" in result.stdout and "Error:" not in result.stdout

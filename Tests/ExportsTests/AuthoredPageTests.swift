@@ -199,7 +199,10 @@ struct AuthoredPageTests {
             let number = try #require(moment.firstMatch(of: /data-scene="(\d+)"/)?.output.1)
             let scene: [String: Any] = scenes[try #require(Int(number))]
             #expect(scene["time"] as? Int == page.seen.world.now.microseconds)
-            let side: String = PageFigure(sideViewOf: published(page.seen)).map(svg) ?? ""
+            let figures: [PageFigure] = [80, 60].compactMap {
+                PageFigure(sideViewOf: published(page.seen), columns: $0)
+            }
+            let side: String = figures.map(svg).joined()
             #expect(Set(FilmPlayer.texts(ofStill: moment)) == Set(FilmPlayer.texts(ofStill: side)))
         }
     }

@@ -51,7 +51,7 @@ struct ImportTests {
                 .filter { $0.offset % 2 == 1 }
                 .map { String($0.element.split(separator: "/").last ?? "") }
         }
-        let own = Set(targets.compactMap(\.first))
+        let own = Set(targets.compactMap(\.first)).subtracting([""])
         func listed(by module: String) -> Set<String> {
             own.intersection(targets.first { $0.first == module }?.dropFirst() ?? []).subtracting([
                 module

@@ -1,4 +1,5 @@
 import ArgumentParser
+import ContentLibrary
 import AttachUI
 import CursesTerminal
 import Narrators
@@ -87,6 +88,8 @@ struct AppearanceOptions: ParsableArguments, ValidatedCommand {
         }
         model.preferences.newClusterOptions = newClusterOptions
         model.searches.executor = .threads()
+        // A log's screen has no list of lessons, but `:shortest` opens the story of its finding.
+        model.searches.storedStory = { ScenarioLibrary.story(of: $0.name).text }
         for problem in ProgramLanguage.current.problems { printError(problem) }
         let appearance = try ResolvedAppearance(self)
         appearance.prepare(&model, showsStats: stats)
