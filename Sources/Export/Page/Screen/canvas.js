@@ -99,10 +99,10 @@ class ScreenCanvas {
   }
 
   /** @param {Frame['clusters']} clusters They arrive after their frame, which is the last one. */
-  addClusters(clusters) {
+  addClusters(clusters = {}) {
     const waiting = this.delayed.findLast((output) => 'frame' in output);
     const frame = waiting?.frame ?? this.shown;
-    if (frame && clusters) this.show({ frame: { ...frame, clusters } });
+    if (frame && Object.keys(clusters).length) this.show({ frame: { ...frame, clusters } });
   }
 
   endPause() {
