@@ -162,6 +162,42 @@ def test_trap_keeps_the_session(playground):
     assert "crash n1" in playground.open_session()["recording"]
 
 
+def test_second_trap_without_input_ends_the_restarts(playground):
+    for notice in ("Your session is back", "can't be opened"):
+        playground.until_running()
+        playground.run(f"{SCREEN}.loop.send(['no such request'])")
+        playground.until_text("#notice", notice)
+    assert not playground.run(f"{SCREEN}.attempt || {SCREEN}.loop.isRunning")
+
+
+def test_run_that_a_lesson_covers_is_saved(playground):
+    playground.enter("run 1s")
+    playground.press("Y")
+    playground.until_screen("watch the election")
+    playground.reload()
+    assert any(",1000000," in one["moment"] for one in playground.run("savedSessions()"))
+
+
+def test_session_with_an_impossible_moment_opens_at_its_end(playground):
+    playground.enter("crash n1")
+    session = json.dumps({**playground.open_session(), "moment": "1,1,,,missing"})
+    assert playground.run(f"{SCREEN}.open(openingOfSession({session}))")
+    assert "crash n1" in playground.open_session()["recording"]
+
+
+def test_run_that_no_recipient_could_open_gets_no_link(playground):
+    assert playground.run("linkTo({ recording: '', moment: '500001,0,,,' })") is None
+    assert playground.run("linkTo({ recording: '@500001 heal', moment: '1,0,,,' })") is None
+    assert "#run=" in playground.run("linkTo({ recording: '@5 heal', moment: '5,0,,,' })")
+
+
+def test_address_of_the_screen_stops_the_article(page, pages):
+    page.open(f"file://{pages}/story.html")
+    page.run("playOrStop(); location.hash += '&screen'")
+    page.until_running()
+    assert not page.run("article.isPlaying")
+
+
 def test_link_opens_the_same_moment_and_replaces_no_session(page, host):
     page.open(f"{host}playground.html")
     page.until_running()

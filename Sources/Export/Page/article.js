@@ -74,6 +74,7 @@ function noteAddress() {
 
 // Ends any animation, and returns the stop at which the reader takes over.
 function holdForTakeOver() {
+  pause();
   article.isPlaying = false;
   // Whatever a reader does on an exercise's page must count, and obey its rules.
   read(Math.max(article.at, firstTask), { isJump: true, hasScroll: article.at < firstTask });

@@ -42,7 +42,7 @@ function go(stop, hash = `#step=${encodeURI(names[stop])}`) {
 
 function writeAddress() {
   // The reader may have switched to the article, which has its own URL.
-  if (player.isOpen) setAddress(player.hash);
+  if (player.isOpen && !$('article').inert) setAddress(player.hash);
 }
 
 // The step as the program counts it, without the suffix that tells its stops apart in a URL.

@@ -130,12 +130,14 @@ class TakeOver {
 
   followAddress() {
     if (linkedRun() !== undefined) {
+      this.hold();
       this.entry.followLink(fragmentOf([...articleParts(), 'screen']));
     } else if (!addressParts().includes('screen')) {
       this.screen.close();
     } else if (!this.screen.isShown) {
+      const stop = this.hold();
       const interrupted = this.screen.session ?? sessionOfTab();
-      this.screen.open(interrupted ? openingOfSession(interrupted) : openingOfStory(data.live, this.hold()));
+      this.screen.open(interrupted ? openingOfSession(interrupted) : openingOfStory(data.live, stop));
     }
     this.showArticleOrScreen();
   }

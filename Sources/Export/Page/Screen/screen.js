@@ -2,6 +2,8 @@
 
 // In milliseconds. A hostile script may find work that the program's own limits don't count.
 const LONGEST_OPENING = 10_000;
+// In milliseconds. A reader who cancels a command may well press `esc` more than once.
+const REPEATED_ESCAPE_TIME = 2000;
 
 /** @param {string} [text] It stays until the next input. */
 function showNotice(text = '') {
@@ -16,13 +18,14 @@ class LiveScreen {
     this.engine = null;
     /** @type {TerminalLoop | null} */
     this.loop = null;
-    /** @type {{program?: Program, isReopening?: boolean} | null} What is being opened. The present run goes on meanwhile. */
+    /** @type {{program?: Program, cancelableAt?: number} | null} What is being opened. The present run goes on meanwhile. */
     this.attempt = null;
     this.hasWarnedOfStorage = false;
+    this.hasStoppedSinceInput = false;
     this.display = new ScreenCanvas(/** @type {HTMLCanvasElement} */ ($('cells')));
     this.keyboard = new ScreenKeyboard((...request) => this.input(request));
     this.pointer = new ScreenPointer(this.display, (...request) => this.input(request));
-    this.linear = new LinearView((line) => this.loop?.turn(['line', line]), () => this.input(['key', 'esc']));
+    this.linear = new LinearView((line) => this.answer(line), () => this.input(['key', 'esc']));
     // A click must not take the focus from the field.
     $('terminal').addEventListener('mousedown', (event) => event.preventDefault());
     $('terminal').addEventListener('click', () => this.focus());
@@ -79,6 +82,12 @@ class LiveScreen {
     const watchdog = isForeign ? setTimeout(() => program.stop(), LONGEST_OPENING) : undefined;
     const state = await program.stateAfter([...this.surroundings(), ['open', view, kind, text, moment, lesson]]);
     clearTimeout(watchdog);
+    const mayBeTheMoment = state?.problem && kind === 'saved' && moment !== 'end';
+    if (mayBeTheMoment) {
+      program.stop();
+      await this.start({ kind, text, moment: 'end', lesson, origin }, attempt);
+      return;
+    }
     if (!state || state.problem) throw new Refusal(say('cannotOpen', { problem: state?.problem ?? say('beyondLimits') }));
     if (digest && digest !== state.digest) throw new Refusal(say('otherEngine'));
     attempt.program = undefined;
@@ -95,11 +104,19 @@ class LiveScreen {
     program.onOutput = (output) => this.display.show(output);
     this.loop = new TerminalLoop(program, new OpenSessions(origin, state), {
       onState: (next) => this.show(next),
-      onStop: (notice) => this.reopen(notice),
+      onStop: (notice) => this.recover(notice),
     });
     this.loop.follow({ ...state, recorded: [] }, true);
     // The window may have changed while the program was opening.
     this.adapt();
+  }
+
+  /** @param {string} notice */
+  recover(notice) {
+    // A program that stops by itself would do so after every restart.
+    if (this.hasStoppedSinceInput) showNotice(say('cannotOpen', { problem: say('beyondLimits') }));
+    else this.reopen(notice);
+    this.hasStoppedSinceInput = true;
   }
 
   cancelOpening() {
@@ -114,7 +131,7 @@ class LiveScreen {
   async reopen(notice) {
     if (!this.session) return;
     const opened = this.open(openingOfSession(this.session));
-    if (this.attempt) this.attempt.isReopening = true;
+    if (this.attempt) this.attempt.cancelableAt = performance.now() + REPEATED_ESCAPE_TIME;
     showNotice(notice);
     if (await opened) showNotice(notice);
   }
@@ -129,15 +146,21 @@ class LiveScreen {
   /** @param {ProgramRequest} request */
   input(request) {
     if (this.attempt) {
-      // A reader who cancels a command may well press `esc` more than once.
-      if (request[1] !== 'esc' || this.attempt.isReopening) return;
+      if (request[1] !== 'esc' || performance.now() < (this.attempt.cancelableAt ?? 0)) return;
       this.cancelOpening();
       showNotice(say('notOpened'));
     } else if (this.loop?.isRunning) {
+      this.hasStoppedSinceInput = false;
       showNotice();
       this.display.skipAnimation();
       this.loop.send(request);
     }
+  }
+
+  /** @param {string} line */
+  answer(line) {
+    this.hasStoppedSinceInput = false;
+    this.loop?.turn(['line', line]);
   }
 
   /** @param {ProgramState} state */

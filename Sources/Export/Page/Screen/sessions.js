@@ -65,11 +65,24 @@ class OpenSessions {
       this.changed.add(this.sessionOf(addition.id));
     }
     const session = this.sessionOf(id);
+    if (session !== this.current) this.keepSuspended(this.current);
     if (moment !== session.moment) this.changed.add(session);
     this.current = Object.assign(session, { moment, lesson });
     session.hasWork ||= hasWork;
     // Stepping back takes no solution away: the recording keeps every branch.
     session.isSolved ||= isSolved;
+  }
+
+  /**
+   * The tab remembers only the run on the screen, so one that a lesson covers has to be saved.
+   * @param {SavedSession} session
+   */
+  keepSuspended(session) {
+    const isNewCluster = session.run && session.moment?.startsWith('0,0,');
+    const isFromLessonList = session.lesson && !session.title;
+    if (session.hasWork || isNewCluster || isFromLessonList) return;
+    session.hasWork = true;
+    this.changed.add(session);
   }
 
   save() {

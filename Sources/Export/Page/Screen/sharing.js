@@ -3,6 +3,8 @@
 const LARGEST_RECORDING = 4 * 1024 * 1024;
 // Characters. Browsers take more, but mail and chat programs may cut such a link.
 const LONGEST_LINK = 8000;
+// The program refuses a run from outside that takes more.
+const MOST_LINKED_MOVES = 500_000;
 
 /** An error whose message is meant for the reader. */
 class Refusal extends Error {}
@@ -14,6 +16,8 @@ const linksWork = () => window.location.protocol.startsWith('http');
  * @param {SavedSession} session
  */
 async function linkTo({ recording, moment, lesson }) {
+  const steps = [...recording.matchAll(/^@(\d+)/gm)].map(([, step]) => step);
+  if ([moment ?? '', ...steps].some((count) => parseInt(count) > MOST_LINKED_MOVES)) return null;
   // The checksum of gzip reveals a link that was damaged on its way.
   const text = [moment, lesson ?? '', recording].join('\n');
   const stream = new Blob([text]).stream().pipeThrough(new CompressionStream('gzip'));
