@@ -193,6 +193,8 @@ def test_run_that_no_recipient_could_open_gets_no_link(playground):
 
 def test_address_of_the_screen_stops_the_article(page, pages):
     page.open(f"file://{pages}/story.html")
+    page.take_over()
+    page.click("#leave")
     page.run("playOrStop(); location.hash += '&screen'")
     page.until_running()
     assert not page.run("article.isPlaying")
