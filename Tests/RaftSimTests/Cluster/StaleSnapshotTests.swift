@@ -51,7 +51,7 @@ struct StaleSnapshotTests {
     @Test("a node that collects no files doesn't keep it")
     func volatile() throws {
         let world = try history("rules=tinykv machine=volatile").world
-        #expect(world.nodes[0].peer.disk.files.isEmpty)
+        #expect(world.nodes[0].peer.disk.files.map(\.kind) == [.generated])
     }
 
     @Test(

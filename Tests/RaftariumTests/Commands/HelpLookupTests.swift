@@ -63,6 +63,7 @@ struct HelpLookupTests {
         "open a file from an older version": "earlier version", "install": ".ci/install",
         "turn on shell completion": "completions", "uninstall": "share/raftarium",
         "use windows": "WSL", "use a screen reader": "--linear",
+        "use raftarium in a browser or on a phone": "--live playground.html",
     ]
 
     @Test("every task in the guide's \"How do I\" table has an answer")
