@@ -11,7 +11,7 @@ jobs:
       image: swift:6.3.1-bookworm
       # The tests of the release packages mount /proc in a chroot.
       options: --init --privileged
-    timeout-minutes: 60
+    timeout-minutes: 75
     steps:
       - uses: actions/checkout@v6
       - run: git config --global --add safe.directory "$PWD"
