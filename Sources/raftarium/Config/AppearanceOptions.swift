@@ -1,6 +1,6 @@
 import ArgumentParser
-import ContentLibrary
 import AttachUI
+import ContentLibrary
 import CursesTerminal
 import Narrators
 import Platform
