@@ -64,7 +64,7 @@ def test_a_type_error_in_the_store_is_the_students(program, folder):
     (package / "wrong.go").write_text(
         "package raftstore\nfunc (ps *PeerStorage) count() int { return ps.Engines.Raft }\n"
     )
-    output = attach(program, package, "--fuzz", "--runs", 1).stdout
+    output = attach(program, package, "--fuzz", "--runs", 1, code=2).stdout
     assert "Your code does not compile" in output and "badger.DB" in output
     assert output.splitlines()[-1].startswith("The raftstore was not tested")
 

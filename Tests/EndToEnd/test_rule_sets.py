@@ -66,3 +66,12 @@ def test_resuming_a_script_keeps_its_course_and_its_file(program, folder, versio
     engine = {1: "engine=10", 2: "engine=12"}[version]
     assert engine in program.output("fmt", "last")
     program.output("verify", "last")
+
+
+@pytest.mark.parametrize("version", [1, 2])
+def test_a_streamed_script_gets_the_same_engine_as_its_file(program, folder, version):
+    text = f"raftarium {version}\ncluster nodes=5 seed=1 rules=tinykv\ncampaign n1\nrun 40ms\n"
+    streamed = program.output("run", "--json", "-", input=text)
+    from_file = program.output("run", "--json", write(folder / "script.raft", text))
+    ends = [json.loads(output.splitlines()[-1]) for output in (streamed, from_file)]
+    assert ends[0]["events"] and ends[0]["events"] == ends[1]["events"]

@@ -118,8 +118,9 @@ struct RunCommand: ParsableCommand, ValidatedCommand {
                 do throws(ParseError) { try order.admit(line) } catch {
                     throw parser.placed(error, number)
                 }
-                if case .format = line.command { continue }
                 let outcome = runner.run(line)
+                // The header gets no answer, but the runner needs it to choose the engine.
+                if case .format = line.command { continue }
                 let past: Narrated? = line.isScheduled ? runner.narration.last : nil
                 let json: String = answer(
                     to: text, outcome, of: runner, at: past?.line == number ? past : nil)
