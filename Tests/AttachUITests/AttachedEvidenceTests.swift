@@ -51,6 +51,7 @@ struct AttachedEvidenceTests {
             [.forgetsVote, .guessesVote], after: AttachedScreen.doubleVote)
         let headline: Substring = screen.text.prefix { $0 != "▄" }
         #expect(headline.contains("voted twice") && !headline.contains("assumes"))
-        #expect(screen.text.contains("votedFor can be read from Raft.ballot"))
+        // The sentence wraps before the name of the field.
+        #expect(screen.text.contains(/assumes that votedFor can be read from\s+Raft.ballot/))
     }
 }
