@@ -32,7 +32,7 @@ struct PageOpening {
 
     private var limits: HistoryLimits { kind == .saved ? Self.ownLimits : Self.foreignLimits }
 
-    /// Whether the text is a recording that goes on, rather than a script that is recorded anew.
+    /// Whether the text is a recording to continue, rather than a script to record from its start.
     var isContinued: Bool {
         let hasScript: Bool = kind == .script || kind == .saved
         return hasScript && !moment.isEmpty && SessionParser.isRecording(Array(text.utf8))

@@ -11,7 +11,7 @@ package struct Chrome: Equatable, Sendable {
     package var namesKeys = true
     /// Whether the clock says that it is paused.
     package var showsPause = true
-    /// Whether it tells of the author's work: the branch, the recording, and unchecked captions.
+    /// Whether it shows the author's work: the branch, the recording, and unchecked captions.
     package var showsSession = true
     /// Whether the headline comments on playback.
     package var hasCommentary = true

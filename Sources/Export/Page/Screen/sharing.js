@@ -18,7 +18,7 @@ const linksWork = () => window.location.protocol.startsWith('http');
 async function linkTo({ recording, moment, lesson }) {
   const steps = [...recording.matchAll(/^@(\d+)/gm)].map(([, step]) => step);
   if ([moment ?? '', ...steps].some((count) => parseInt(count) > MOST_LINKED_MOVES)) return null;
-  // The checksum of gzip reveals a link that was damaged on its way.
+  // The checksum of gzip reveals a link that was damaged in transit.
   const text = [moment, lesson ?? '', recording].join('\n');
   const stream = new Blob([text]).stream().pipeThrough(new CompressionStream('gzip'));
   const bytes = new Uint8Array(await new Response(stream).arrayBuffer());

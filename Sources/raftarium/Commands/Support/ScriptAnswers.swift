@@ -52,7 +52,7 @@ struct ScriptAnswers {
 
 extension SessionLine {
     /// Whether it is narration for another moment. `unsay` has no place of its own, and a check
-    /// that runs the cluster to its moment reports the events on the way.
+    /// that runs the cluster to its moment reports the events up to there.
     var isScheduled: Bool {
         guard moment != nil, case .narration(let narration) = command else { return false }
         if case .unsay = narration { return false }
