@@ -34,6 +34,18 @@ struct ForecastTests {
         #expect(try isCurrent(model))
     }
 
+    @Test("it looks beyond the next step only for a pane that shows more")
+    func depth() throws {
+        var model = modelAfter(
+            "cluster nodes=3\nrun until leader\npropose leader put x 1",
+            size: Size(width: 120, height: 40), layout: .rows)
+        model.updateForecast()
+        #expect(model.playback.forecast?.rows.count == 1)
+        model.selection.focus = .history
+        model.updateForecast()
+        #expect(try #require(model.playback.forecast).rows.count > 1)
+    }
+
     @Test("a click on the timeline")
     func click() throws {
         var model = start

@@ -27,12 +27,10 @@ package struct News {
     }
 
     private let event: Event
-    private let kind: NewsKind
+    /// Not stored, because a look ahead asks of thousands of events only whether they end a step.
+    private var kind: NewsKind { NewsKind(event) }
 
-    fileprivate init(_ event: Event) {
-        self.event = event
-        kind = NewsKind(event)
-    }
+    fileprivate init(_ event: Event) { self.event = event }
 
     /// Nil for events that only a column, a lane or an explanation shows.
     package var topic: HeadlineTopic? { StageClaim.concerns(event) ? .stage : kind.topic }

@@ -14,8 +14,14 @@ package enum NoStop: Error, Hashable, Sendable {
 
 /// Finds the stops around the cursor, without moving it.
 extension History {
-    /// How long a cluster must do nothing but exchange heartbeats to be called idle.
-    private static var idleSpan: Duration { .seconds(20) }
+    /// How long a cluster must do nothing but exchange heartbeats before a look ahead gives up.
+    private var idleSpan: Duration {
+        let longest = Duration.seconds(20)
+        guard !world.isObserved, !world.mayTimeOutByChance else { return longest }
+        // What isn't scheduled yet is counted in ticks, and is due within two election timeouts.
+        return min(longest, world.options.tick * (20 * world.options.election))
+    }
+
     /// The most moves beyond the tip that a step looks at, which takes a fraction of a second.
     private static let lookAheadMoves = 100_000
     /// How many moves a step back looks at first. Most stops are closer together than this.
@@ -24,6 +30,7 @@ extension History {
     package func nextStop(_ target: StepTarget) throws(NoStop) -> StepStop {
         var finder = StopFinder(target, in: world, after: moves)
         let rules = world.options.rules
+        let idleSpan: Duration = idleSpan
         let moveLimit = tipMoves + Self.lookAheadMoves
         var lastActivity = max(world.lastScheduledTime, branch.tip.time)
         var reached = world.now
@@ -36,7 +43,7 @@ extension History {
                 hasChange = hasChange || events.contains(where: \.changesNode)
                 lastActivity = max(lastActivity, reached)
             }
-            isIdle = reached > lastActivity + Self.idleSpan && finder.undecided == nil
+            isIdle = reached > lastActivity + idleSpan && finder.undecided == nil
             return finder.stops.isEmpty && !isIdle && finder.moves < moveLimit
         }
         // If the look ahead was cut short, going as far as it came is still progress.

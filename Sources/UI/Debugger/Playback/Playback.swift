@@ -15,7 +15,7 @@ package struct Playback: Sendable {
     /// Where the stop condition has last come true, and why.
     package var watchpointStop: (place: ExactPlace, stop: ConditionStop)?
     /// What happens next if the user changes nothing, and whether it is shown.
-    package var forecast: UpcomingEvents?
+    @Shared package var forecast: UpcomingEvents?
     package var isForecastShown = true
     /// While a lesson plays by itself, the real microseconds until it leaves the current page.
     package var readingTimeLeft: Int?

@@ -7,7 +7,7 @@ struct KeyLabels: ModelLocalizing {
     @Shared var model: Model
     var namesNodes = true
 
-    /// The width of an action's longest label in this cluster, so that its place can stay the same.
+    /// The width of an action's other labels in this cluster, so that its place can stay the same.
     func reservedWidth(for action: Action) -> Int {
         let longest: NodeID = model.world.nodes.last?.id ?? NodeID(1)
         let other: String =
@@ -17,7 +17,7 @@ struct KeyLabels: ModelLocalizing {
             case .fault where namesNodes: say("status.crash", ["target": longest])
             default: ""
             }
-        let all: [String] = [other, ActionFormatter(l10n).hint(action), label(for: action)]
+        let all: [String] = [other, ActionFormatter(l10n).hint(action)]
         return all.map { TextMetrics.width($0, glyphs: model.glyphs) }.max() ?? 0
     }
 
