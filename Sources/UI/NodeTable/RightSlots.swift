@@ -119,12 +119,13 @@ private struct LogRoom {
         utmost = max(usual, rest.count - least - 1)
     }
 
-    /// The narrowest axis that has the vital landmarks; the widest if none has.
+    /// The narrowest axis that has the vital landmarks and no needless gap; else the widest.
     func axis(for contents: LogContents, lines: Int) -> LogAxis {
         var room: Int = usual
         while true {
             let axis = LogAxis(contents, lines: lines, from: start, room: room, steadyRoom: steady)
-            if axis.hasVitalLandmarks || room == utmost { return axis }
+            let isSufficient: Bool = axis.hasVitalLandmarks && !axis.hasNeedlessGap
+            if isSufficient || room == utmost { return axis }
             room = min(utmost, room + CellWidth.narrowColumns)
         }
     }

@@ -47,6 +47,50 @@ struct RingTests {
         #expect(screen(of: model).text == before)
     }
 
+    @Test("a note doesn't reach past the end of a wall to the other side")
+    func noteBesideWall() throws {
+        let model: Model = ring(
+            "partition n1 n4\ncampaign n5\nrun 1ms", size: Size(width: 100, height: 30))
+        let ring: NodeRingView = try model.ring
+        let disc: Rect = ring.seating.footprint(of: NodeID(5))
+        let note: [Rect] = ring.captions.filter { $0.node == NodeID(5) }.map(\.area)
+        #expect(!note.isEmpty && note.allSatisfy { $0.x >= disc.maxX }, "\(screen(of: model).text)")
+    }
+
+    @Test("two labels without a block of color never stand side by side", arguments: [5, 7])
+    func plainLabels(nodes: Int) throws {
+        var sharedRows = 0
+        for leader in 1...nodes {
+            // The new leader checks every log at once, with an entry that only it has.
+            var model: Model = modelAfter(
+                """
+                cluster nodes=\(nodes) rules=paper election=1000 latency=5ms disk=1ms
+                campaign n\(leader)
+                run 60ms
+                isolate leader
+                propose leader put x 1
+                run 10ms
+                crash leader
+                restart n\(leader)
+                heal
+                campaign n\(leader)
+                run until leader
+                """, size: Self.large, layout: .rows)
+            model.preferences.hasTints = true
+            model.selection.picture = .ring
+            for _ in 0..<8 {
+                model.setUp("run 500us")
+                let plain: [Rect] = try model.ring.pills.filter(\.pill.isPlain).map(\.area)
+                for (one, other) in plain.flatMap({ one in plain.map { (one, $0) } })
+                where one.y == other.y && one.x < other.x {
+                    sharedRows += 1
+                    #expect(other.x - one.maxX >= 3, "\(screen(of: model).text)")
+                }
+            }
+        }
+        #expect(sharedRows > 0)
+    }
+
     @Test("where there is no ring, Z says why, and the key bar doesn't offer it")
     func reasons() {
         var (ascii, pale) = (rows(), rows())

@@ -65,6 +65,46 @@ struct LabelTests {
         #expect(text.contains("can't commit"), "\(text)")
     }
 
+    @Test("a leader doesn't wait for nodes that are in a later term")
+    func followersInLaterTerm() throws {
+        let start = "cluster nodes=3 election=1000 latency=5ms disk=1ms; campaign n1; run 60ms; "
+        let calm = model(start + "propose n1 put x 1; run 3ms")
+        #expect(screen(of: calm).text.contains("needs 1 more"))
+        let deposed = model(
+            start + "isolate n1; campaign n2; run 10ms; heal; propose n1 put x 1")
+        #expect(deposed.world.states.map(\.term) == [1, 2, 2])
+        #expect(screen(of: deposed).text.contains("can't commit"), "\(screen(of: deposed).text)")
+    }
+
+    private static let tinyKV =
+        "cluster nodes=5 seed=63 gc-limit=10 ordered=on engine=11 rules=tinykv; "
+        + "run until leader; run 80ms; propose leader put name ada; run 80ms; "
+
+    @Test("the bracket of an entry in memory is named, also at the end of the grid")
+    func memory() throws {
+        let model = model(Self.tinyKV + "propose leader put city rome; run 7ms")
+        #expect(try model.band(of: 2).contains("memory"), "\(screen(of: model).text)")
+    }
+
+    @Test("the vote table leaves the logs the room to do without a gap for one entry")
+    func gapBesideVotes() {
+        let model = model(
+            Self.tinyKV + "crash leader; timers align; run until sent MsgVoteResp; run 3ms",
+            width: 100, height: 30)
+        let text: String = screen(of: model).text
+        #expect(text.contains("for n5") && !text.contains("…"), "\(text)")
+    }
+
+    @Test("a received snapshot keeps its name when entries follow it")
+    func receivedSnapshot() throws {
+        let writes: String = (1...12).map { "propose n1 put x \($0); run 30ms; " }.joined()
+        let model = model(
+            "cluster nodes=3 gc-limit=10; campaign n1; run 60ms; crash n3; \(writes)run 300ms; "
+                + "restart n3; run 300ms; propose n1 put y 1; run 200ms", width: 120, height: 36)
+        #expect(try model.band(of: 3).contains("snapshot"), "\(screen(of: model).text)")
+        #expect(try model.band(of: 2).contains("compacted"), "\(screen(of: model).text)")
+    }
+
     @Test("a leader's tally is about the headline's entry", .slow, arguments: sample(2, of: 1...12))
     func tallyOfHeadline(seed: Int) throws {
         var model = model("cluster nodes=5 seed=\(seed); run 400ms")

@@ -129,7 +129,7 @@ struct SnapshotPictureTests {
             model.headline.more == "the transfer started over, because n3 crashed while sending")
         #expect(try model.band(of: 5).contains(/snapshot 1–\d+/))
         model.perform("run 200ms")
-        #expect(try !model.band(of: 5).contains("snapshot"))
+        #expect(try !model.band(of: 5).contains(/snapshot 1–\d+ from|chunks/))
     }
 
     @Test(

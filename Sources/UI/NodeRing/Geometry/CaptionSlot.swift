@@ -32,7 +32,7 @@ struct CaptionSlot {
 
     /// By how much every line is nearer to its own disc than to any other.
     private static let leastLead = 2.0
-    /// What a slot loses, in cells, if it is over a disc of another side of a partition.
+    /// What a slot loses, in cells, if it could belong to another side of a partition.
     private static let strangerPenalty = 10.0
 
     /// The slot of each node, in the order of the IDs; nil for one that has no room.
@@ -81,7 +81,8 @@ struct CaptionSlot {
                     .first(where: isSuitable)
                 guard let free else { continue }
                 let isOverStranger: Bool = strangers.contains { free.isOver($0, seating) }
-                let rest: Double = isOverStranger ? worth - Self.strangerPenalty : worth
+                let isAmbiguous: Bool = isOverStranger || walls.isStraddled(by: free.area, of: node)
+                let rest: Double = isAmbiguous ? worth - Self.strangerPenalty : worth
                 if rest > best?.worth ?? -.infinity { best = (free, rest) }
             }
         }

@@ -60,6 +60,12 @@ struct Walls {
         return !isCrossed && sector.contains(diagonals[0].point(at: diagonals[0].length / 2))
     }
 
+    /// Whether text reaches to another side, as it can beyond the end of a wall.
+    func isStraddled(by text: Rect, of node: NodeID) -> Bool {
+        guard let sector = sectors.first(where: { $0.nodes.contains(node) }) else { return false }
+        return text.diagonals.contains { !sector.contains($0.start) || !sector.contains($0.end) }
+    }
+
     func separate(_ node: NodeID, from other: NodeID) -> Bool {
         sectors.contains { $0.nodes.contains(node) != $0.nodes.contains(other) }
     }

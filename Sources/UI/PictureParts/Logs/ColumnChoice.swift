@@ -65,6 +65,9 @@ struct ColumnChoice {
         contents.landmarks.count { $0.kind <= kind && !isShown($0.index) }
     }
 
+    /// Whether it has taken the last resort of a gap that stands for a single entry.
+    var hasNeedlessGap: Bool { withoutNeedlessGaps(runs) != runs }
+
     private func isShown(_ index: LogIndex) -> Bool { runs.contains { $0.contains(index) } }
 
     private var cellsInRoom: Int { max(0, room / cell.columns) }

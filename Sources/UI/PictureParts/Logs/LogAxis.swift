@@ -24,6 +24,8 @@ package struct LogAxis {
     package let isWhole: Bool
     /// Whether it has the compacted range, and the landmarks up to each log's end.
     package let hasVitalLandmarks: Bool
+    /// Whether a gap stands for a single entry.
+    package let hasNeedlessGap: Bool
     let landmarks: [LogLandmark]
     /// The highest index that is not an empty place in every log.
     let lastInUse: LogIndex
@@ -40,6 +42,7 @@ package struct LogAxis {
         // Even without a cell, a compacted range takes some columns.
         let fits: Bool = choice.pieces.last.map { $0.x + $0.width <= room } ?? true
         hasVitalLandmarks = fits && choice.missingLandmarks(upTo: .end) == 0
+        hasNeedlessGap = choice.hasNeedlessGap
         landmarks = contents.landmarks
         lastInUse = contents.lastInUse
         for piece in choice.pieces where piece.x < room {

@@ -142,7 +142,15 @@ struct LogMarks: Localizing {
         // In motion, a word beside every new entry would only blink.
         guard !isNamed, !scene.isMoving else { return }
         let x: Int = run.upperBound + 1
-        canvas.putApart(canvas.fitting(names, limit - x), x, y, .dim)
+        if let name = names.fitting(limit - x, canvas.glyphs) {
+            canvas.putApart(name, x, y, .dim)
+            return
+        }
+        // On the left, it is below entries that are on disk, so a colon points to the bracket.
+        let end: Int = run.lowerBound - 1
+        if let name = names.map({ $0 + ":" }).fitting(end - axis.start, canvas.glyphs) {
+            canvas.putApart(name, end - canvas.width(name), y, .dim)
+        }
     }
 
     /// A row names its own end and its first conflict if the ruler doesn't.

@@ -74,6 +74,8 @@ package struct SceneNode {
     // MARK: Snapshots and the user's request
 
     package var incomingSnapshot: SnapshotProgress?
+    /// Whether its compacted range is a snapshot that it has received.
+    package var hasReceivedBase = false
     /// Whether the story has moved on from the outcome of `incomingSnapshot`.
     package var isSnapshotOldNews = false
     /// Whether only a snapshot can bring it up to date.
@@ -97,11 +99,6 @@ package struct SceneNode {
     package var isFrozen: Bool { !role.frozenRole.isEmpty }
     /// The snapshot that a picture shows in its row.
     package var snapshotInNews: SnapshotProgress? { isSnapshotOldNews ? nil : incomingSnapshot }
-    /// Whether its compacted range is a snapshot that it has received.
-    package var hasReceivedBase: Bool {
-        guard let attempt = incomingSnapshot?.attempt else { return false }
-        return attempt.hasReplacedLog && attempt.position?.index == log.compacted
-    }
     /// False if it is down, or its role is unknown.
     package var leadsOrCampaigns: Bool { status.role.map { $0 != .follower } ?? false }
 

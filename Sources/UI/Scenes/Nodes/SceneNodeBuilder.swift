@@ -14,6 +14,7 @@ struct SceneNodeBuilder {
     private let leadersData: NodeData?
     private let requests: [NodeID: UserRequest]
     private let incomingSnapshots: [NodeID: SnapshotProgress]
+    private let snapshots: [SnapshotProgress]
     private let needingSnapshot: NodeSet
     private let underRepair: NodeSet
     private let failure: (node: NodeID, kind: SceneNode.Failure)?
@@ -37,9 +38,10 @@ struct SceneNodeBuilder {
         leadersData = cluster.currentLeader.flatMap(world.data)
         requests = viewpoint.areLogsGiven ? [:] : world.requestsInNews
         incomingSnapshots = world.incomingSnapshots
+        snapshots = world.snapshotAttempts
         needingSnapshot = world.needingSnapshot(among: NodeSet(first: world.nodes.count))
         guard viewpoint.shows(.messages) else { return }
-        sentSnapshots = world.snapshotAttempts.filter {
+        sentSnapshots = snapshots.filter {
             $0.attempt.stage >= .generating && world.isBusy(with: $0.attempt)
         }
         for flight in cluster.flights
@@ -78,6 +80,11 @@ struct SceneNodeBuilder {
         node.arrivingAppends = log.status.isUp ? appends[id] ?? [] : []
         node.undeletedEntries = cluster.world.undeletedEntries(at: id)
         node.incomingSnapshot = incomingSnapshots[id]
+        node.hasReceivedBase = snapshots.contains { snapshot in
+            let attempt: SnapshotAttempt = snapshot.attempt
+            let isInstalledHere: Bool = attempt.receiver == id && attempt.hasReplacedLog
+            return isInstalledHere && attempt.position?.index == log.compacted
+        }
         node.isSnapshotOldNews =
             viewpoint.page == nil && incomingSnapshots[id].map(cluster.world.isOldNews) == true
         node.failure = failure?.node == id ? failure?.kind : nil

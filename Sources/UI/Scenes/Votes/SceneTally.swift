@@ -103,18 +103,22 @@ package struct SceneTally {
         guard world.isSafetyGuaranteed, let term = leader.term else { return false }
         let entry = Position(index: index, term: term)
         if world.fate(of: entry).isSuperseded { return true }
-        var possible: NodeSet = counted.union(world.reachable(from: leader.id)).union([leader.id])
+        // A node in a later term rejects this leader's entries.
+        let accepting = NodeSet(world.states.filter { $0.term ?? term <= term }.map(\.id))
+        let recipients: NodeSet = world.reachable(from: leader.id).intersection(accepting)
+        var possible: NodeSet = counted.union(recipients).union([leader.id])
         let quorum: Quorum = world.quorum(of: leader.id)
         guard !quorum.isReached(by: possible) else { return false }
 
-        // Over a cut link, a node can still get what is in flight, and acknowledge what it has.
+        // Any node can still acknowledge what it has, and over a cut link get what is in flight.
         var informed: NodeSet = world.copies(of: entry).holders
         for flight in cluster.flights {
             let message: Message = flight.message
             if message.to == leader.id, message.kind == .appendResponse {
                 possible.insert(message.from)
             }
-            if message.from == leader.id { informed.insert(message.to) }
+            let mayBeAccepted: Bool = message.from == leader.id && accepting.contains(message.to)
+            if mayBeAccepted { informed.insert(message.to) }
         }
         for node in informed where world.node(node)?.isRunning == true {
             if !world.network[node, leader.id].isCut { possible.insert(node) }

@@ -32,8 +32,8 @@ package enum Glyphs: Hashable, Sendable {
     /// In a log, the sides of the compacted range.
     package var compacted: Character { pick("░", "/") }
     /// Under a log: the leader's matchIndex and nextIndex for it.
-    package var matchIndex: Character { pick("▲", "^") }
-    package var nextIndex: Character { pick("↑", ">") }
+    package var matchIndex: Character { pick("▲", "*") }
+    package var nextIndex: Character { pick("↑", "^") }
     package var upperHalf: Character { pick("▀", "-") }
     package var lowerHalf: Character { pick("▄", " ") }
     package var dot: Character { pick("•", "*") }

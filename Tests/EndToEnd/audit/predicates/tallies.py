@@ -145,8 +145,11 @@ def cannot_commit(s: Sentence, truth: Truth) -> bool:
     }
     # A node that has the entry only in memory has yet to acknowledge it.
     writing = {id for id in now.running if truth.has_only_in_memory(id, entry)}
-    answering = {id for id in (receiving | writing) & now.running if not now.is_cut(id, leader.id)}
-    possible = leader.acknowledgments(entry.index) | now.reachable(leader.id) | replying | answering
+    accepting = {node.id for node in truth.nodes.values() if node.term <= leader.term}
+    informed = (receiving & accepting) | writing
+    answering = {id for id in informed & now.running if not now.is_cut(id, leader.id)}
+    recipients = now.reachable(leader.id) & accepting
+    possible = leader.acknowledgments(entry.index) | recipients | replying | answering
     return truth.is_lost(entry) or not leader.configuration.is_quorum(possible | {leader.id})
 
 
