@@ -148,4 +148,5 @@ def test_the_playground_follows_the_browser(
         browser.resize(900, 600)
         browser.open(f"file://{folder}/playground.html")
         browser.until_screen(expected)
-        assert bool(CHINESE.search(browser.text("#toolbar"))) == bool(CHINESE.search(expected))
+        for text in (browser.text("#toolbar"), browser.run("document.title")):
+            assert bool(CHINESE.search(text)) == bool(CHINESE.search(expected))

@@ -27,6 +27,7 @@ package enum ScreenPage {
             json.array("alternatives", of: alternatives) { json, other in
                 json.object { json in
                     json.field("code", other.code)
+                    json.field("title", other.say("site.playgroundTitle"))
                     json.field("screen", markup(in: other, links: links(other)))
                     json.object("words") { HTMLPage.writeWords(of: other, to: &$0) }
                 }

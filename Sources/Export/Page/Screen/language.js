@@ -3,6 +3,7 @@
 /**
  * @typedef {object} Alternative
  * @property {string} code
+ * @property {string} title
  * @property {string} screen The HTML of the screen and its buttons.
  * @property {Record<string, string>} words
  */
@@ -33,6 +34,7 @@ function followBrowserLanguage() {
   const alternative = preferredAlternative();
   if (!alternative) return;
   document.documentElement.lang = alternative.code;
+  document.title = alternative.title;
   $('screen').outerHTML = alternative.screen;
   data.words = alternative.words;
   data.live.language = alternative.code;
