@@ -105,6 +105,18 @@ struct RevisedStoryTests {
         #expect(caption.place.moves > lastCampaign)
     }
 
+    @Test(
+        "a count of entries in words is unchecked after an inserted write",
+        arguments: [("It has two entries.", true), ("Two nodes follow.", false)])
+    func spelledCount(caption: String, isUnchecked: Bool) throws {
+        var model: Model = modelAfter(
+            "run until leader\nrun 200ms\nsay Calm", nodes: 3, seed: 7, isRecorded: true)
+        press(":run 50ms\np\n:run 100ms\n:say \(caption)\n", on: &model)
+        try insert("propose leader put y 9", after: "Calm", in: &model)
+        let last: Narrated = try #require(model.runner.narrationHere.last)
+        #expect(last.isUnchecked == isUnchecked)
+    }
+
     @Test("playback waits while a caption is typed, and then goes on")
     func typingHoldsClock() {
         var model: Model = modelAfter(keys: "p\n ")

@@ -65,8 +65,21 @@ struct StoryChange: Localizing {
             if numbersCaption || isValue { return nil }
             if word.first == "t", let term = Int(word.dropFirst()) { return (term, true) }
             let followsTerm: Bool = index > 0 && ["term", "terms"].contains(words[index - 1])
-            return Int(word).map { ($0, followsTerm) }
+            let number: Int? = Int(word) ?? spelledIndex(at: index, among: words)
+            return number.map { ($0, followsTerm) }
         }
+    }
+
+    private static let numberWords: [Substring] = [
+        "one", "two", "three", "four", "five", "six", "seven", "eight", "nine", "ten",
+    ]
+
+    /// The number in `entry three`, `term two` or `three entries`. Other words count other things.
+    private static func spelledIndex(at index: Int, among words: [Substring]) -> Int? {
+        let followsNoun: Bool = index > 0 && ["entry", "index", "term"].contains(words[index - 1])
+        let countsEntries: Bool = words.dropFirst(index + 1).first == "entries"
+        guard followsNoun || countsEntries else { return nil }
+        return numberWords.firstIndex(of: words[index]).map { $0 + 1 }
     }
 }
 
