@@ -122,7 +122,7 @@ def test_a_shared_beginning_does_not_make_two_stories_one(
     text = write(file, "My preface\n\n" + file.read_text()).read_text()
     figures = {path: path.read_text() for path in folder.glob("a-figures/*")}
     result = export(program, file, "Start", "z", "Other", title="Two")
-    assert "nothing was overwritten" in result.stderr and "Other" in result.stdout
+    assert "old figures were kept" in result.stderr and "Other" in result.stdout
     assert file.read_text() == text and all(path.read_text() == figures[path] for path in figures)
 
 

@@ -34,6 +34,7 @@ struct PageCamera {
         history.go(to: ExactPlace(span.start, later: span.later))
         model = Model(
             showing: SessionRunner(history: history), size: settings.size, glyphs: settings.glyphs)
+        model.findGivenLogs(in: script.legs.compactMap(\.item))
         model.setCatalog(script.catalog)
         model.preferences.hasTints = settings.hasTints
         model.preferences.hasHeadlines = settings.hasHeadlines

@@ -36,6 +36,10 @@ extension Model {
             highlightChanges()
             showNotice(l10n.say("cli.watch.isEnd", ["name": name]))
         case .start: update(.goStart)
+        // How the logs came about is the reader's question.
+        case .presentation where hasGivenLogs:
+            _ = begin(at: Self.markOfGivenLogs)
+            clearNotice()
         case .presentation:
             if !isPresenting { showNotice(l10n.say("cli.watch.noCaptions", ["name": name])) }
         }

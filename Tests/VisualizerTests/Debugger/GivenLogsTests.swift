@@ -50,6 +50,24 @@ struct GivenLogsTests {
         #expect(screen(of: model).text.contains("n5 wins term 5"), "\(screen(of: model).text)")
     }
 
+    @Test("u after a loss returns to the logs, and keeps their caption")
+    func undoLoss() {
+        let model: Model = modelAfter(keys: Self.figure8 + ":say Which are safe?\nW\nu")
+        #expect(model.isAtGivenLogs && model.captions.map(\.text) == ["Which are safe?"])
+    }
+
+    @Test("w doesn't credit the user with a history that was found", arguments: ["w", "W\nw"])
+    func author(keys: String) {
+        let text: String = screen(of: modelAfter(keys: Self.figure8 + keys)).text
+        #expect(text.contains("The script did this") && !text.contains("You did"), "\(text)")
+    }
+
+    @Test("two entries are named with and")
+    func pair() throws {
+        let model: Model = modelAfter(keys: ":logs 1 1 | 1 1 | 1 1\nW")
+        #expect(try #require(model.input.page).lines[1].hasPrefix("Entries 1 and 2 are safe"))
+    }
+
     @Test("a refusal gives the reason, and leaves the cluster as it is")
     func refusal() {
         let before: Model = modelAfter(keys: "")

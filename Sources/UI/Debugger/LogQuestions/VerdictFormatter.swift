@@ -28,16 +28,15 @@ package struct VerdictFormatter: Localizing {
         -> String
     {
         let count: Int = indexes.count
-        let first: LogIndex = indexes.lowerBound
-        let last: LogIndex = indexes.upperBound
+        let entries: String = l10n.capitalized(l10n.entries(indexes))
         return switch verdict {
-        case .safe: l10n.say("verdicts.safe", count: count, ["first": first, "last": last])
+        case .safe: l10n.say("verdicts.safe", count: count, ["entries": entries])
         case .open(let rival):
             l10n.say(
                 outsiders.contains(rival) ? "verdicts.openLater" : "verdicts.open", count: count,
-                ["first": first, "last": last, "term": term, "node": rival])
+                ["entries": entries, "term": term, "node": rival])
         case .doomed:
-            l10n.say("verdicts.doomed", count: count, ["first": first, "last": last, "term": term])
+            l10n.say("verdicts.doomed", count: count, ["entries": entries, "term": term])
         }
     }
 

@@ -5,6 +5,17 @@ import RaftTrials
 
 /// Starts from typed logs, and answers what can become of their entries.
 extension Model {
+    /// In a recording, this mark ends the history that leads to typed logs. It takes no step.
+    package static let markOfGivenLogs = "logs"
+
+    package var hasGivenLogs: Bool { givenLogs != nil }
+
+    package mutating func findGivenLogs(in narration: [Narrated]) {
+        givenLogs =
+            narration.first { $0.narration == .mark(Self.markOfGivenLogs) && $0.step == 0 }?
+            .place
+    }
+
     /// `:logs 1 1 4 | 1 1 | 1 2 2`. A refusal leaves the present cluster as it is.
     /// - Returns: the reason for a refusal.
     package mutating func start(fromLogs text: String) -> String? {
@@ -22,7 +33,9 @@ extension Model {
         }
         self = started
         playback.isPlaying = false
-        givenLogs = history.place
+        _ = runner.run(SessionLine(.narration(.mark(Self.markOfGivenLogs))))
+        findGivenLogs(in: runner.narration)
+        lessonState.scriptExtent = ScriptExtent(of: history)
         hasRefusedLogs = false
         clearNotice()
         synchronize()
@@ -31,14 +44,18 @@ extension Model {
 
     /// Whether the cursor is at typed logs. How they came about is then the user's question, so the
     /// screen doesn't tell.
-    var isAtGivenLogs: Bool { givenLogs == history.place }
+    var isAtGivenLogs: Bool {
+        guard let givenLogs, givenLogs.moves == history.moves else { return false }
+        return history.isPast(givenLogs, of: history.branch)
+    }
 
     var headlineOfGivenLogs: Headline {
         let keys: String = l10n.say(
             "logs.canOccurMore", ["back": l10n.key(.stepBack), "why": l10n.key(.whyNot)])
         // "These logs can occur" would seem to answer the question that was just refused.
         return Headline(
-            hasRefusedLogs ? l10n.say("logs.stillEarlier") : l10n.say("logs.canOccur"), more: keys)
+            hasRefusedLogs ? l10n.say("logs.stillEarlier") : l10n.say("logs.canOccur"),
+            more: preferences.showsKeys ? keys : "")
     }
 
     /// Who can be the next leader, and which entries are safe.
@@ -91,7 +108,10 @@ extension Model {
     mutating func showLoss(of entry: Position) {
         do {
             let loss = try PlayedLoss(of: entry, in: player, l10n)
+            playback.jumps.leave(history.exactPlace)
             runner = loss.runner
+            lessonState.scriptExtent = ScriptExtent(
+                lessonState.scriptExtent, adding: history.branch, after: loss.start.moves)
             lessonState.presentation?.pause()
             synchronize()
             travel(to: loss.stops.first ?? loss.start)

@@ -53,18 +53,19 @@ extension Model {
     }
 
     private func withNextLeaders(_ answer: WhyResolver.Answer) -> WhyResolver.Answer {
+        let next: [String] = ElectionExplainer(l10n).nextLeaders(in: world)
+        guard !next.isEmpty else { return answer }
         switch answer {
         case .page(var page):
-            let next: [String] = ElectionExplainer(l10n).nextLeaders(in: world)
-            guard !next.isEmpty else { return answer }
             page.lines += ["", l10n.say("chance.withTheseLogs")] + next
             page.keepsLogsInView = true
             return .page(page)
-        case .notice(let notice) where notice.text == l10n.say("why.nothingIsMissingThere"):
+        case .notice(let notice):
+            let sentence: String = notice.text.endsWithPeriod ? notice.text : notice.text + "."
             var page: TextPage = pageOfNextLeaders
-            page.lines.insert(l10n.capitalized(notice.text + "."), at: 0)
+            page.lines.insert(l10n.capitalized(sentence), at: 0)
             return .page(page)
-        case .notice, .event: return answer
+        case .event: return answer
         }
     }
 

@@ -60,6 +60,7 @@ package struct Model: Sendable {
         if runner.history != nil {
             self.runner = runner
             l10n.source = world.source
+            findGivenLogs(in: runner.narration)
             playback.isPlaying = false
             synchronize()
         }
@@ -172,7 +173,9 @@ package struct Model: Sendable {
             player.followCursor()
         }
         let isTall = size.height >= 30 || selection.isZoomed
-        player.updateForecast(rows: isTall ? HistoryView.maxForecastRows : 1)
+        // Why and the list of messages read further ahead than History's `next:` line does.
+        let showsOnlyNext: Bool = arrangement == .rows && selection.focus == .nodes && !wantsLadder
+        player.updateForecast(rows: isTall && !showsOnlyNext ? HistoryView.maxForecastRows : 1)
     }
 
     /// Scans the next part of a long branch for the timeline. Called once per frame or key.

@@ -79,7 +79,7 @@ struct HistoryView: View {
         guard !model.isAtGivenLogs || model.selection.focus == .history else {
             let text: String = model.l10n.say(
                 "logs.hiddenHistory", ["back": model.l10n.key(.stepBack)])
-            buffer.write(" \(text)", .textDim, in: body.row(0))
+            if model.preferences.showsKeys { buffer.write(" \(text)", .textDim, in: body.row(0)) }
             return 1
         }
         let rows = model.visibleRows
