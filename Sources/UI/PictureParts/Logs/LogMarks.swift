@@ -148,7 +148,10 @@ struct LogMarks: Localizing {
         }
         // On the left, it is below entries that are on disk, so a colon points to the bracket.
         let end: Int = run.lowerBound - 1
-        if let name = names.map({ $0 + ":" }).fitting(end - axis.start, canvas.glyphs) {
+        let blanks: Int = span(axis.start, run.lowerBound).reversed().prefix {
+            canvas.buffer[$0, y].isBlank
+        }.count
+        if let name = names.map({ $0 + ":" }).fitting(blanks - 1, canvas.glyphs) {
             canvas.putApart(name, end - canvas.width(name), y, .dim)
         }
     }

@@ -25,12 +25,15 @@ UNKNOWN_ENTRIES = re.compile(r" +\?+(?= )")
 BLOCK_WORD = r"(?:compacted|truncated|snapshot)"
 BLOCK_NAME = re.compile(rf"[ ░]*(?:{BLOCK_WORD}(?:, (?:last term |t)\d+)?)?(?: ?░+)?")
 BLOCK_RANGE = re.compile(rf"(?P<indent> *)(?:░+ ?)?(?:{BLOCK_WORD} )?1–\d+(?: ?░+)?")
+# The block of a single entry has no room for its range.
+BARE_BLOCK = re.compile(r" *░{1,2}(?= )")
 FRAME_BASE = re.compile(r" ?(?P<edge>╰[^╯]+╯)")
 
 # In a note, the same question follows its index and a colon.
 PROBE = re.compile(r"(?<!: )(?:term |t)(\d+)\?")
 NEXT_INDEX = re.compile(r"↑(?:nextIndex|next|Next)?")
-MEMORY_BRACKET = re.compile(r"(?P<bracket>╰╌* ?(?:(?:in )?memory)? ?╌*╯)(?: (?:in )?memory)?")
+MEMORY = r"(?:in )?memory"
+MEMORY_BRACKET = re.compile(rf"(?:{MEMORY}: )?(?P<bracket>╰╌* ?(?:{MEMORY})? ?╌*╯)(?: {MEMORY})?")
 INDEX_BELOW = re.compile(r"╰#\d+|#\d+╯")
 
 
@@ -101,6 +104,9 @@ def _read_entries(band: Band, start: int, ruler: str) -> Log:
     text = [_without(NEXT_INDEX, _without(PROBE, line, start), start) for line in band.text]
     x = _end_of_block(band, start)
     compacted = [each.text for line in text for each in phrases(line[:x], start)]
+    if x == start and (bare := BARE_BLOCK.match(band.wire, start)):
+        x = bare.end()
+        compacted = [f"1–{_index_above(range(x - 1, x), ruler)}"]
     if unknown := UNKNOWN_ENTRIES.match(band.wire, x):
         x = unknown.end()
     runs: list[list[Cell]] = [[]]

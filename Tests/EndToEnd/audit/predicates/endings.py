@@ -3,7 +3,7 @@
 from ..cluster import Entry, matching
 from ..sentence import CannotJudge, Sentence
 from ..truth import Truth
-from ..user_requests import UserRequest, proposal_of, user_requests
+from ..user_requests import ERRORS, UserRequest, proposal_of, user_requests
 from .narration import is_hypothetical
 from .nodes import described_node
 from .registry import claim
@@ -95,6 +95,9 @@ def has_returned_this_value(s: Sentence, truth: Truth) -> bool:
 
 @claim("ending.label.stale", "ending.label.unconfirmed")
 def is_a_stale_command(s: Sentence, truth: Truth) -> bool:
+    # In its shortest form, the label of any other reply has the same template.
+    if "reply" in s and not s.values["reply"].startswith(ERRORS["staleCommand"]):
+        raise CannotJudge
     return any(request.answer.get("answer") == "staleCommand" for request in _meant(s, truth))
 
 
