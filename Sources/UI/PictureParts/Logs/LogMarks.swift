@@ -148,9 +148,8 @@ struct LogMarks: Localizing {
         }
         // On the left, it is below entries that are on disk, so a colon points to the bracket.
         let end: Int = run.lowerBound - 1
-        let blanks: Int = span(axis.start, run.lowerBound).reversed().prefix {
-            canvas.buffer[$0, y].isBlank
-        }.count
+        let left: Range<Int> = span(axis.start, run.lowerBound)
+        let blanks: Int = left.reversed().prefix { canvas.buffer[$0, y].isBlank }.count
         if let name = names.map({ $0 + ":" }).fitting(blanks - 1, canvas.glyphs) {
             canvas.putApart(name, end - canvas.width(name), y, .dim)
         }

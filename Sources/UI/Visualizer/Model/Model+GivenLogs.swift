@@ -11,9 +11,10 @@ extension Model {
     package var hasGivenLogs: Bool { givenLogs != nil }
 
     package mutating func findGivenLogs(in narration: [Narrated]) {
-        givenLogs =
-            narration.first { $0.narration == .mark(Self.markOfGivenLogs) && $0.step == 0 }?
-            .place
+        let mark: Narrated? = narration.first { item in
+            item.narration == .mark(Self.markOfGivenLogs) && item.step == 0 && item.place.moves > 0
+        }
+        givenLogs = mark?.place
     }
 
     /// `:logs 1 1 4 | 1 1 | 1 2 2`. A refusal leaves the present cluster as it is.
