@@ -26,11 +26,11 @@ struct ResumeCommand: ParsableCommand {
                 || TextFile.isRegular(page.source),
             var lesson = try? WatchCommand.parse(page.arguments)
         else { return try resumeRecording(file, in: folder) }
-        let wasInHall: Bool = lesson.appearance.look.hall
-        let picture: PictureKind? = appearance.look.picture ?? lesson.appearance.look.picture
+        let wasInHall: Bool = lesson.appearance.hall
+        let picture: PictureKind? = appearance.picture ?? lesson.appearance.picture
         lesson.appearance = appearance
-        lesson.appearance.look.picture = picture
-        if wasInHall, appearance.look.layout == nil { lesson.appearance.look.hall = true }
+        lesson.appearance.picture = picture
+        if wasInHall, appearance.layout == nil { lesson.appearance.hall = true }
         try lesson.run(
             resumingWith: appearance.screenLanguage.say(
                 folder.latestOwnRecording() == nil ? "cli.resume.atPage" : "cli.resume.atPageOrLast"
@@ -111,7 +111,7 @@ struct ResumeCommand: ParsableCommand {
         var model = Model(runner: runner, otherwise: ClusterSetup())
         appearance.setLanguage(of: &model)
         model.offerLibrary()
-        if appearance.look.picture == nil { model.continueWithLastPicture() }
+        if appearance.picture == nil { model.continueWithLastPicture() }
         return model
     }
 }

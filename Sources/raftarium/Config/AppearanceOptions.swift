@@ -9,9 +9,16 @@ import RaftSim
 import TerminalUI
 import Visualizer
 
-/// Opens the screen, with the options of every subcommand that does so.
-struct AppearanceOptions: ParsableArguments {
-    @OptionGroup var look: LookOptions
+/// How the screen looks, for every subcommand that opens it.
+struct AppearanceOptions: ParsableArguments, ValidatedCommand {
+    @Option(help: .say("cli.look.theme"), completion: ArgumentCompletions.themes)
+    var theme: String?
+
+    @Option(help: .say("cli.look.color"), completion: ArgumentCompletions.colors)
+    var color = "auto"
+
+    @Flag(help: .say("cli.look.ascii"))
+    var ascii = false
 
     @Flag(name: .customLong("no-alt-screen"), help: .say("cli.look.noAltScreen"))
     var staysOnScreen = false
@@ -19,14 +26,43 @@ struct AppearanceOptions: ParsableArguments {
     @Flag(help: .say("cli.look.noRecord"))
     var noRecord = false
 
+    @Option(help: .say("cli.look.layout"))
+    var layout: Arrangement?
+
+    @Flag(help: .say("cli.look.hall"))
+    var hall = false
+
+    @Option(help: .say("cli.look.picture"))
+    var picture: PictureKind?
+
+    @OptionGroup var linear: LinearOptions
+
+    @OptionGroup var language: LanguageOptions
+
+    @Option(help: ArgumentHelp(say("cli.look.config"), valueName: "file"))
+    var config: String?
+
     @Flag(help: .say("cli.look.stats"))
     var stats = false
 
-    var linear: LinearOptions { look.linear }
+    @Flag(help: .say("cli.look.printConfig"))
+    var printConfig = false
+
+    @Flag(help: .say("cli.look.writeConfig"))
+    var writeConfig = false
+
+    func validateOptions() throws {
+        if printConfig { throw CleanExit.message(Config.commented) }
+        if writeConfig {
+            let file = try ConfigFolder(flag: config).writeDefaults()
+            throw CleanExit.message(say("cli.look.configWritten", ["file": file.path]))
+        }
+        try reject(say("cli.look.badColor"), if: color != "auto" && ColorDepth(name: color) == nil)
+    }
 
     /// The rule set that the configuration chooses for new sessions.
     func configuredRules() throws -> RuleSet? {
-        try ResolvedAppearance.read(ConfigFolder(flag: look.config)).0.rules
+        try ResolvedAppearance.read(ConfigFolder(flag: config)).0.rules
     }
 
     /// The defaults of a new cluster. Piped commands are a script, whose course must not change.
@@ -144,3 +180,6 @@ extension String {
             ? self : "'\(replacing("'", with: "'\\''"))'"
     }
 }
+
+extension Arrangement: ExpressibleByArgument {}
+extension PictureKind: ExpressibleByArgument {}

@@ -9,8 +9,8 @@ struct ResolvedAppearance {
     let folder: ConfigFolder
     let config: Config
     /// Whether the last frame stays on the screen above the shell's prompt.
-    private(set) var staysOnScreen = false
-    private(set) var keepsRecordings = true
+    let staysOnScreen: Bool
+    let keepsRecordings: Bool
     let library: ThemeLibrary
     let environment: [String: String]
     /// Why the terminal was not queried; nil if it was.
@@ -20,15 +20,11 @@ struct ResolvedAppearance {
     /// The problems found in the configuration and the themes, each with its location.
     let problems: [String]
 
-    init(_ options: AppearanceOptions) throws {
-        try self.init(options.look, opensScreen: true)
+    /// - Throws: if a flag names a file or a theme that does not exist.
+    init(_ options: AppearanceOptions, opensScreen: Bool = true) throws {
+        environment = ProcessInfo.processInfo.environment
         staysOnScreen = options.staysOnScreen
         keepsRecordings = !options.noRecord
-    }
-
-    /// - Throws: if a flag names a file or a theme that does not exist.
-    init(_ options: LookOptions, opensScreen: Bool) throws {
-        environment = ProcessInfo.processInfo.environment
         folder = ConfigFolder(flag: options.config, environment: environment)
         var problems: [String] = []
         (config, problems) = try ResolvedAppearance.read(folder)
@@ -58,7 +54,7 @@ struct ResolvedAppearance {
     enum QuerySkipReason { case noTerminal, linear, config, dumb }
 
     private static func reasonNotToAsk(
-        _ options: LookOptions, _ config: Config, _ environment: [String: String]
+        _ options: AppearanceOptions, _ config: Config, _ environment: [String: String]
     ) -> QuerySkipReason? {
         guard isatty(STDIN_FILENO) == 1, isatty(STDOUT_FILENO) == 1 else { return .noTerminal }
         if options.linear.isOn { return .linear }

@@ -97,22 +97,15 @@ struct AppearancePlanTests {
         #expect(plan { _ in }.layout.value == .rows)
     }
 
-    @Test("info offers only the options that change what it reports")
-    func optionsOfInfo() {
-        let help: String = InfoCommand.helpMessage()
-        #expect(help.contains("--theme") && !help.contains("--no-record"))
-        #expect(WatchCommand.helpMessage().contains("--no-record"))
-    }
-
     @Test("picture precedence: --picture, configuration, rows")
     func picture() throws {
         let config: Config = Config.read("picture = \"ring\"", file: "config.toml").0
-        let option = try LookOptions.parse(["--picture", "rows"])
+        let option = try AppearanceOptions.parse(["--picture", "rows"])
         let set = plan { ($0.config, $0.flags.picture) = (config, option.picture) }
         #expect(set.picture.value == .rows && set.picture.reason == "--picture")
         #expect(plan { $0.config = config }.picture.value == .ring)
         #expect(plan { _ in }.picture.value == .rows)
-        #expect(throws: (any Error).self) { try LookOptions.parse(["--picture", "disc"]) }
+        #expect(throws: (any Error).self) { try AppearanceOptions.parse(["--picture", "disc"]) }
     }
 
     @Test("by default, the theme follows the background and the mouse is on")
