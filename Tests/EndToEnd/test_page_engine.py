@@ -2,6 +2,7 @@
 
 import json
 import re
+import string
 
 import pytest
 from page_engine import Engine, engine_path
@@ -269,6 +270,17 @@ def test_linear_mode_answers_like_the_program(program, engine):
     typed = "run 1s\nnodes\ncrash leader\nwhy\n"
     assert program.output("--linear", "an-election", input=typed).startswith("\n".join(lines))
     verify(program, engine.download())
+
+
+def test_linear_mode_survives_every_key(program, engine):
+    """The Swift tests try these too, but not as the optimizer has compiled them."""
+    lists = set()
+    for key in string.ascii_letters + string.punctuation:
+        assert program.run("--linear", "--no-record", input=f"{key}\n").code == 0, key
+        engine.open("script", CLUSTER, view="linear")
+        if any(line.startswith("Choose:") for line in engine.ask("line", key)["lines"]):
+            lists.add(key)
+    assert lists >= {"a", "B", "t"}
 
 
 def test_an_export_refuses_an_engine_from_other_sources(program, page_engine, folder):
