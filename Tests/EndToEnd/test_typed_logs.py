@@ -21,3 +21,10 @@ def test_a_recording_opens_at_its_logs(program: Program, homework: Path) -> None
 def test_a_figure_has_no_history(program: Program, homework: Path) -> None:
     figure = program.output("export", homework, "--frame", "-")
     assert "t3" in figure and not any(word in figure for word in ("votes", "heals", "press"))
+
+
+def test_an_article_has_no_history(program: Program, homework: Path, folder: Path) -> None:
+    homework.write_text(homework.read_text() + 'say "Which entries are safe?"\n')
+    program.output("export", homework, "--markdown", folder / "homework.md")
+    article = (folder / "homework.md").read_text()
+    assert "Which entries are safe?" in article and "votes for" not in article

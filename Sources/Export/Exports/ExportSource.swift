@@ -111,7 +111,9 @@ package struct ExportSource: Sendable {
         let isExercise: Bool = legs.contains { leg in
             if case .goal? = leg.item?.narration { true } else { false }
         }
-        guard !history.world.isObserved, !isExercise else { return }
+        // The table would give away how typed logs came about.
+        let hasGivenLogs: Bool = Model.placeOfGivenLogs(in: items) != nil
+        guard !history.world.isObserved, !isExercise, !hasGivenLogs else { return }
         let pauses: [ExactPlace] = pages.filter { !$0.captions.isEmpty }.map(\.moment)
         handout = try Handout(of: history, pausingAt: pauses, catalog)
     }

@@ -10,11 +10,15 @@ extension Model {
 
     package var hasGivenLogs: Bool { givenLogs != nil }
 
-    package mutating func findGivenLogs(in narration: [Narrated]) {
+    package static func placeOfGivenLogs(in narration: [Narrated]) -> Place? {
         let mark: Narrated? = narration.first { item in
-            item.narration == .mark(Self.markOfGivenLogs) && item.step == 0 && item.place.moves > 0
+            item.narration == .mark(markOfGivenLogs) && item.step == 0 && item.place.moves > 0
         }
-        givenLogs = mark?.place
+        return mark?.place
+    }
+
+    package mutating func findGivenLogs(in narration: [Narrated]) {
+        givenLogs = Self.placeOfGivenLogs(in: narration)
     }
 
     /// `:logs 1 1 4 | 1 1 | 1 2 2`. A refusal leaves the present cluster as it is.
