@@ -131,6 +131,42 @@ def test_typed_logs_are_answered_and_their_recording_verifies(playground, progra
     assert program.run("verify", playground.download(folder)).code == 0
 
 
+def test_typed_logs_keep_their_history_hidden_when_reopened(page, host, folder):
+    def assert_at_logs():
+        page.until_screen("These logs can occur")
+        assert "votes for" not in page.screen()
+
+    page.open(f"{host}playground.html")
+    page.until_running()
+    page.enter("logs 1 1 2 | 1 1 | 1 3")
+    assert_at_logs()
+    file, link = page.download(folder), copied_link(page)
+    page.reload()
+    assert_at_logs()
+    page.enter("cluster nodes=1")
+    page.open(link)
+    assert_at_logs()
+    page.drop(file)
+    page.until(f"{SCREEN}.session?.title === '{file.name}'", seconds=PATIENCE)
+    assert_at_logs()
+
+
+@pytest.mark.parametrize(("setting", "glides"), [("reduce", False), ("no-preference", True)])
+def test_discs_glide_unless_the_browser_asks_for_less_motion(page, pages, setting, glides):
+    page.emulate({"prefers-reduced-motion": setting})
+    page.open(f"file://{pages}/playground.html")
+    page.until_running()
+    page.run(
+        f"""window.hasPaused = false;
+        {SCREEN}.loop.program.worker.addEventListener('message', (event) => {{
+          hasPaused ||= 'pause' in event.data;
+        }})"""
+    )
+    page.enter("partition n1 n3 | n2 n4 n5")
+    page.until_screen("only a group with 3 of the 5 voters")
+    assert page.run("hasPaused") == glides
+
+
 def test_paused_page_sets_no_timer(playground):
     playground.press(" ")
     playground.until_screen("leader")

@@ -14,6 +14,7 @@ final class PageEngine {
         switch word(0) {
         case "language": settings.use(language: word(1))
         case "theme": settings.themeName = word(1)
+        case "motion": settings.hasMotion = word(1) != "reduced"
         case "background":
             settings.background = word(1) == "light" ? .light : .dark
             terminal.keys.append(.background(settings.background))

@@ -2,6 +2,7 @@
 struct PageSettings {
     var catalog = MessageCatalog.english
     var background = Theme.Kind.dark
+    var hasMotion = true
     /// Nil follows the background.
     var themeName: String?
 
@@ -45,6 +46,7 @@ struct PageSettings {
         model.preferences.host = .webPage
         model.preferences.themes = ThemeChoices(Self.themes, chosen: chosen ?? usual)
         model.preferences.followsBackground = chosen == nil
+        model.preferences.hasMotion = hasMotion
         model.preferences.keyMap = KeyMap(Self.keys)
         model.preferences.library = Self.library
         model.preferences.layout = .rows

@@ -183,7 +183,9 @@ class LiveScreen {
     if (this.linear.isChosen) return [];
     const { columns, rows } = this.display.fit($('terminal').getBoundingClientRect());
     // The page's style has already weighed the browser's setting against its author's theme.
-    return [['size', columns, rows], ['background', getComputedStyle($('screen')).colorScheme]];
+    const background = getComputedStyle($('screen')).colorScheme;
+    const motion = window.matchMedia('(prefers-reduced-motion: reduce)').matches ? 'reduced' : 'full';
+    return [['size', columns, rows], ['background', background], ['motion', motion]];
   }
 
   adapt() {
