@@ -86,7 +86,7 @@ class App:
                 pane.run(f"TERM=xterm-256color {variables} {self.paused_command} {options}")
                 pane.until("LEADER")
                 # Any key dismisses the opening notice.
-                pane.press("Escape", *keys)
+                press_apart(pane, ["Escape", *keys])
                 self.references[key] = settled_screen(pane)
         return self.references[key]
 
@@ -101,6 +101,14 @@ class App:
 @pytest.fixture(scope="module")
 def app(program, module_folder):
     return App(program, module_folder)
+
+
+def press_apart(pane, keys):
+    """A busy program would read an Escape and the next key together, as that key with alt."""
+    for key in keys:
+        pane.press(key)
+        if key == "Escape":
+            time.sleep(0.5)
 
 
 def settled_screen(pane):
@@ -149,9 +157,7 @@ def test_every_term_shows_the_same_screen_and_is_restored(app, term):
         pane.run(f"TERM={term} {app.paused_command}")
         pane.until("LEADER")
         assert is_ascii or pane.flags()["alternate_on"] == "1"
-        pane.press(*KEYS)
-        # Without a pause, the last Escape and the next key would be read as one key.
-        time.sleep(0.3)
+        press_apart(pane, KEYS)
         pane.until_equal(expected)
         has_colors = bool(re.search(r"\x1b\[([0-9;]*;)?3[0-8]", pane.screen_with_colors()))
         assert has_colors == (term != "vt100")

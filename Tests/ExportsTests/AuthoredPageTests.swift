@@ -173,8 +173,10 @@ struct AuthoredPageTests {
             RootView(seen).render(in: screen.bounds, on: &screen)
             // Below some captions, a film has no headline whose entry the picture would mark.
             let layout: ScreenLayout = try #require(seen.layout)
-            if let table = layout.table, !terminal.text.contains(seen.shownHeadline(seen.l10n).text)
-            {
+            // History may have the same words, below the table.
+            let top: String = terminal.text.split(separator: "\n", omittingEmptySubsequences: false)
+                .prefix(layout.table?.y ?? 0).joined(separator: "\n")
+            if let table = layout.table, !top.contains(seen.shownHeadline(seen.l10n).text) {
                 screen.fill(table)
                 seen.picture(in: layout, under: nil)?.render(on: &screen)
             }
