@@ -90,9 +90,8 @@ struct LogMarks: Localizing {
         let rows: [Int] = fitsInside ? [band.text.upperBound - 1, base] : [base]
         for text in texts(of: marker) {
             let end: Int = x + canvas.width(text)
-            guard end < limit || text.count == 1,
-                let y = rows.first(where: { canvas.isFree(x..<end + 1, $0) })
-            else {
+            let fits: Bool = text.count == 1 ? end <= limit : end < limit
+            guard fits, let y = rows.first(where: { canvas.isFree(x..<end + 1, $0) }) else {
                 continue
             }
             canvas.put(text, x, y, Ink(.roleLeader, .bold))
