@@ -47,7 +47,10 @@ extension History {
     public func move(at time: VirtualTime) -> Int {
         // Near the cursor, search the events in memory; elsewhere, replay between two checkpoints.
         if let first = events.first, first.time <= time, let last = events.last, last.time > time {
-            return move(ofEvent: events.partitioningIndex { $0.time > time }) - 1
+            let later: Int = events.partitioningIndex { $0.time > time }
+            let before: Int = move(ofEvent: later - 1)
+            // Only a replay tells the time of a move without events.
+            if move(ofEvent: later) == before + 1 { return before }
         }
         return moment { $0.now > time }.map { max(0, $0 - 1) } ?? tipMoves
     }
