@@ -276,8 +276,8 @@ def test_linear_mode_survives_every_key(program, engine):
     """The Swift tests try these too, but not as the optimizer has compiled them."""
     lists = set()
     for key in string.ascii_letters + string.punctuation:
-        assert program.run("--linear", "--no-record", input=f"{key}\n").code == 0, key
-        engine.open("script", CLUSTER, view="linear")
+        assert program.run("--linear", "--no-record", input=f"run 1s\n{key}\n").code == 0, key
+        engine.open("script", CLUSTER + "run 1s\n", "end", view="linear")
         if any(line.startswith("Choose:") for line in engine.ask("line", key)["lines"]):
             lists.add(key)
     assert lists >= {"a", "B", "t"}

@@ -34,7 +34,7 @@ extension Action {
         .right: ["newer"],
         .fault: ["fault", "crash"],
         .undo: ["undo", "restart"],
-        .menu: ["all deeds"],
+        .menu: ["all actions"],
         .logStart: ["oldest entries"],
         .campaign: ["campaign"],
         .isolate: ["isolate", "rejoin"],
