@@ -37,7 +37,9 @@ struct Viewer {
 
     private mutating func look() {
         let headline: Headline = model.shownHeadline(model.l10n)
-        guard headline != shown.last?.headline else { return }
+        // A forwarded command gets its entry later, which changes no word.
+        let last: Headline? = shown.last?.headline
+        guard headline.text != last?.text || headline.more != last?.more else { return }
         var next = Shown(headline: headline)
         if case .state? = model.playback.commentary { next.isState = true }
         if case .event(let told)? = model.playback.commentary { next.event = told.event.number }
