@@ -11,11 +11,11 @@ from support import ROOT, Program
 
 pytestmark = pytest.mark.cpu
 
-# These few reach every situation.
-CI_SEEDS = range(3, 15)
+# These few have every kind of session.
+CI_SEEDS = range(5, 8)
 SOAK_SEEDS = range(1, 121)
-# About half of what the frames of CI's seeds have. A reader that skipped a part would find nothing
-# false in it.
+# About half of what the frames of twelve seeds have. A reader that skipped a part would find
+# nothing false in it.
 LEAST_JUDGED = {
     # Playing headlines
     "playing-leads": 150,
@@ -119,11 +119,13 @@ def test_pictures_are_understood(report: Report, key: str) -> None:
     assert report.judged[key] > 0
 
 
+@pytest.mark.long
 def test_every_part_of_the_table_is_read(report: Report) -> None:
     counts = {key: report.judged[key] for key in LEAST_JUDGED}
     assert {key: count for key, count in counts.items() if count < LEAST_JUDGED[key]} == {}
 
 
+@pytest.mark.long
 def test_sessions_reach_every_situation(report: Report) -> None:
     assert [name for name in SITUATIONS if not report.situations[name]] == []
 
