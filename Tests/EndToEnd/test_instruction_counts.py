@@ -20,6 +20,9 @@ SCRIPTS = {
     "busy": "cluster nodes=5 seed=7\nworkload clients=3 rate=200/s\nrun 3s\ncrash leader\nrun 2s\n"
     "restart n1\nrun until value k1 == x or leader within 3s\nrun 1s\n",
     "fifty": "cluster nodes=50 seed=7\nrun until leader\nrun 4s\n",
+    # A delivery must not look at the messages that wait at the frozen node.
+    "frozen": "cluster nodes=3 seed=7 ordered=on duplicate=5%\nrun 1s\nfreeze n1\nrun 40s\n"
+    "thaw n1\nrun 1s\n",
 }
 # Otherwise hashes are seeded randomly, and libc picks a memcpy that depends on the CPU.
 REPRODUCIBLE = {

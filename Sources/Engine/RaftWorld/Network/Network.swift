@@ -68,15 +68,18 @@ private struct FlightSummary: Sendable {
         isBehind = flight.isBehind
         willBeLost = flight.willBeLost
     }
+
+    var route: LinkQueues.Route { LinkQueues.Route(from: from, to: to) }
+    var isVote: Bool { kind == .vote || kind == .voteResponse }
 }
 
 /// The links and the messages in flight. Messages occupy reusable slots, so none ever moves.
 ///
 /// - Invariant: Every slot either holds a flight or is listed in `freeSlots`, and `summaries[i]`
 ///   describes `slots[i]`. `links` has `nodeCount`² elements, in row-major order by sender.
-/// - Complexity: Inserting a flight is amortized O(1), and removing one is linear in the vote
-///   messages in flight. Looking up a message by number or by link is O(*s*), where *s* is the peak
-///   number of messages in flight. Listing them in order is O(*s* log *s*).
+/// - Complexity: Sending and delivering a message don't depend on how many others are in flight.
+///   Looking up a message by its number alone is O(*s*), where *s* is the peak number of messages
+///   in flight. Listing them in order is O(*s* log *s*).
 public struct Network: Sendable {
     public private(set) var nodeCount: Int
     private(set) var links: [Link]
@@ -84,8 +87,9 @@ public struct Network: Sendable {
     /// The summary of the flight in each slot.
     private var summaries: [FlightSummary] = []
     private var freeSlots: [Int] = []
-    /// The slots of vote requests and their responses, which are looked up at every step while an
-    /// election is open.
+    private var queues = LinkQueues()
+    /// The slots of vote requests and their responses, by ascending term. They are looked up at
+    /// every step while an election is open.
     private var voteSlots: [Int] = []
     /// How many message numbers have been assigned so far.
     public private(set) var sentCount = 0
@@ -137,7 +141,7 @@ public struct Network: Sendable {
     /// Every message in flight, by ascending number.
     public var flights: [Flight] {
         // Flights are large, so sort their slots instead.
-        inOrder(summaries.indices.filter { summaries[$0].number >= 0 }).compactMap { slots[$0] }
+        slotsInOrder.compactMap { slots[$0] }
     }
 
     public var isEmpty: Bool { freeSlots.count == slots.count }
@@ -178,15 +182,17 @@ public struct Network: Sendable {
         return number
     }
 
-    /// Adds a message in flight.
+    /// Adds a message in flight, which must have the highest number on its link.
     /// - Returns: its slot.
     mutating func insert(_ flight: consuming Flight) -> Int {
-        let isVote = flight.message.kind == .vote || flight.message.kind == .voteResponse
+        let summary = FlightSummary(flight)
         let slot = freeSlots.popLast() ?? slots.count
-        if isVote { voteSlots.append(slot) }
         if slot == slots.count { addSlot() }
-        summaries[slot] = FlightSummary(flight)
+        if summary.isVote { voteSlots.insert(slot, at: voteOffset(ofTerm: summary.term + 1)) }
+        summaries[slot] = summary
         slots[slot] = consume flight
+        queues.append(slot, to: summary.route)
+        extendLastArrival(by: summary)
         return slot
     }
 
@@ -197,18 +203,65 @@ public struct Network: Sendable {
 
     mutating func update(slot: Int, _ body: (inout Flight) -> Void) {
         guard var flight = slots[slot].take() else { return }
+        let old: FlightSummary = summaries[slot]
         body(&flight)
         summaries[slot] = FlightSummary(flight)
         slots[slot] = flight
+        if summaries[slot].arrivesAt < old.arrivesAt {
+            shortenLastArrival(without: old)
+        } else {
+            extendLastArrival(by: summaries[slot])
+        }
     }
 
+    /// Removes a message, which may not be due yet.
     @discardableResult
     mutating func remove(slot: Int) -> Flight? {
-        guard summaries[slot].number >= 0 else { return nil }
+        let summary: FlightSummary = summaries[slot]
+        guard let flight = removeArrived(slot: slot) else { return nil }
+        shortenLastArrival(without: summary)
+        return flight
+    }
+
+    /// Removes a message whose time has come.
+    mutating func removeArrived(slot: Int) -> Flight? {
+        let summary: FlightSummary = summaries[slot]
+        guard summary.number >= 0 else { return nil }
+        if summary.isVote,
+            let offset = voteSlots[voteOffset(ofTerm: summary.term)...].firstIndex(of: slot)
+        {
+            voteSlots.remove(at: offset)
+        }
+        queues.remove(slot, from: summary.route)
         summaries[slot] = FlightSummary()
         freeSlots.append(slot)
-        if let offset = voteSlots.firstIndex(of: slot) { voteSlots.remove(at: offset) }
         return slots[slot].take()
+    }
+
+    /// Where the votes of this term, or else of a later one, begin in `voteSlots`.
+    private func voteOffset(ofTerm term: Term) -> Int {
+        voteSlots.partitioningIndex { summaries[$0].term >= term }
+    }
+
+    @inline(__always)
+    private mutating func extendLastArrival(by summary: FlightSummary) {
+        guard !summary.willBeLost, summary.arrivesAt > queues.lastArrival(on: summary.route) else {
+            return
+        }
+        queues.setLastArrival(summary.arrivesAt, on: summary.route)
+    }
+
+    /// Finds a link's last arrival again, if it was that of a message which is gone or hastened.
+    private mutating func shortenLastArrival(without gone: FlightSummary) {
+        let former: VirtualTime = queues.lastArrival(on: gone.route)
+        guard gone.arrivesAt == former else { return }
+        var latest = VirtualTime.start
+        var next: Int? = queues.last(on: gone.route)
+        while let slot = next, latest < former {
+            if !summaries[slot].willBeLost { latest = max(latest, summaries[slot].arrivesAt) }
+            next = queues.slot(before: slot)
+        }
+        queues.setLastArrival(latest, on: gone.route)
     }
 
     mutating func countDelivered(_ flight: borrowing Flight) {
@@ -230,58 +283,65 @@ public struct Network: Sendable {
 
     /// The slots of the messages on one direction of a link, in the order they were sent.
     func slots(from: NodeID, to: NodeID) -> [Int] {
-        guard !isEmpty else { return [] }
-        return inOrder(
-            summaries.indices.filter { summaries[$0].from == from && summaries[$0].to == to })
+        guard let first = queues.first(on: LinkQueues.Route(from: from, to: to)) else { return [] }
+        return Array(sequence(first: first) { queues.slot(after: $0) })
     }
 
-    private func inOrder(_ offsets: [Int]) -> [Int] {
-        offsets.sorted { summaries[$0].number < summaries[$1].number }
+    /// The slots of all messages, in the order they were sent.
+    var slotsInOrder: [Int] {
+        summaries.indices.filter { summaries[$0].number >= 0 }
+            .sorted { summaries[$0].number < summaries[$1].number }
     }
 
-    /// The slots of the messages on every link, keyed by `place(from:to:)`. It scans the messages
-    /// only once, for callers that cut many links.
-    var slotsByLink: [Int: [Int]] {
-        let known = inOrder(summaries.indices.filter { summaries[$0].number >= 0 })
-        return Dictionary(grouping: known) {
-            linkIndex(from: summaries[$0].from, to: summaries[$0].to)
+    /// The slot of a message on a link. Those that were sent last are found soonest.
+    func slot(of number: Int, from: NodeID, to: NodeID) -> Int? {
+        var next: Int? = queues.last(on: LinkQueues.Route(from: from, to: to))
+        while let slot = next, summaries[slot].number != number {
+            next = queues.slot(before: slot)
         }
+        return next
     }
 
     /// The index of one direction of a link in `links`.
     @inline(__always)
-    func linkIndex(from: NodeID, to: NodeID) -> Int { from.arrayIndex * nodeCount + to.arrayIndex }
-
-    /// The messages on one direction of a link that will not be lost. Inlined, like the functions
-    /// below, because a call would copy the whole network.
-    @inline(__always)
-    private func surviving(from: NodeID, to: NodeID) -> some Sequence<FlightSummary> {
-        summaries.lazy.filter { $0.from == from && $0.to == to && !$0.willBeLost }
+    private func linkIndex(from: NodeID, to: NodeID) -> Int {
+        from.arrayIndex * nodeCount + to.arrayIndex
     }
 
-    /// When the last message of one direction of a link arrives.
+    /// When the last message that one direction of a link won't lose arrives. If none is still to
+    /// arrive, that is some time that has passed. Inlined, like the functions below, because a call
+    /// would copy the whole network.
     @inline(__always)
-    func lastArrival(from: NodeID, to: NodeID) -> VirtualTime? {
-        surviving(from: from, to: to).map { $0.arrivesAt }.max()
+    func lastArrival(from: NodeID, to: NodeID) -> VirtualTime {
+        queues.lastArrival(on: LinkQueues.Route(from: from, to: to))
     }
 
-    /// The number of the oldest message on one direction of a link that will not be lost.
+    /// The slot of the oldest message on one direction of a link that will not be lost.
     @inline(__always)
-    func oldestInFlight(from: NodeID, to: NodeID) -> Int? {
-        surviving(from: from, to: to).map { $0.number }.min()
+    func oldestSlot(from: NodeID, to: NodeID) -> Int? {
+        var next: Int? = queues.first(on: LinkQueues.Route(from: from, to: to))
+        while let slot = next, summaries[slot].willBeLost { next = queues.slot(after: slot) }
+        return next
     }
 
     /// How many messages of one direction of a link left before this one.
     @inline(__always)
     package func count(before number: Int, from: NodeID, to: NodeID) -> Int {
-        summaries.count { $0.from == from && $0.to == to && $0.number < number }
+        var count = 0
+        var next: Int? = queues.first(on: LinkQueues.Route(from: from, to: to))
+        while let slot = next, summaries[slot].number < number {
+            count += 1
+            next = queues.slot(after: slot)
+        }
+        return count
     }
 
-    /// The first message of one direction of a link that waits for another one.
     @inline(__always)
-    func firstBehind(from: NodeID, to: NodeID) -> Int? {
-        surviving(from: from, to: to).filter { $0.isBehind }.map { $0.number }.min()
-    }
+    func willBeLost(slot: Int) -> Bool { summaries[slot].willBeLost }
+
+    /// Whether the message in a slot is due, but waits for an earlier one.
+    @inline(__always)
+    func isBehind(slot: Int) -> Bool { summaries[slot].isBehind }
 
     /// The numbers of the messages in flight, ascending: cheaper than the messages themselves.
     public var numbersInFlight: [Int] {
@@ -317,9 +377,9 @@ public struct Network: Sendable {
     /// granted vote, is in flight.
     func votesInFlight(in term: Term) -> [NodeSet] {
         var voters = Array(repeating: NodeSet(), count: nodeCount)
-        for slot in voteSlots {
+        for slot in voteSlots[voteOffset(ofTerm: term)...] {
             let summary = summaries[slot]
-            guard summary.term == term else { continue }
+            guard summary.term == term else { break }
             if summary.kind == .vote {
                 voters[summary.from.arrayIndex].insert(summary.to)
             } else if !summary.isRefusal {

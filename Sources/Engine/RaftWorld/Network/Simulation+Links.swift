@@ -33,11 +33,10 @@ extension Simulation {
 
     /// Restores the links within each side and cuts the others.
     private mutating func joinOnly(_ sides: [NodeSet], into trace: inout [Event]) {
-        let slotsByLink = network.slotsByLink
         for from in nodes.map({ $0.id }) {
             for to in nodes.map({ $0.id }) where to != from {
                 let isTogether = sides.contains { $0.contains(from) && $0.contains(to) }
-                setDirection(from, to, isCut: !isTogether, slotsByLink, into: &trace)
+                setDirection(from, to, isCut: !isTogether, into: &trace)
             }
         }
     }
@@ -48,10 +47,9 @@ extension Simulation {
     ) -> InputRefusal? {
         guard node(id) != nil else { return .noSuchNode }
         record(areCut ? .isolated : .rejoined, at: id, into: &trace)
-        let slotsByLink = network.slotsByLink
         for other in nodes.map({ $0.id }) where other != id {
-            setDirection(id, other, isCut: areCut, slotsByLink, into: &trace)
-            setDirection(other, id, isCut: areCut, slotsByLink, into: &trace)
+            setDirection(id, other, isCut: areCut, into: &trace)
+            setDirection(other, id, isCut: areCut, into: &trace)
         }
         return nil
     }
@@ -65,10 +63,8 @@ extension Simulation {
         return nil
     }
 
-    /// - Parameter slotsByLink: the network's `slotsByLink`, if several links change at once.
     private mutating func setDirection(
-        _ from: NodeID, _ to: NodeID, isCut: Bool, _ slotsByLink: [Int: [Int]]? = nil,
-        into trace: inout [Event]
+        _ from: NodeID, _ to: NodeID, isCut: Bool, into trace: inout [Event]
     ) {
         guard network[from, to].isCut != isCut else { return }
         network[from, to].isCut = isCut
@@ -76,10 +72,7 @@ extension Simulation {
         guard isCut else { return }
         // If several links are cut at once, the cause is the command that cut them.
         network[from, to].cutBy = cause > 0 ? cause : eventCount
-        let slots =
-            slotsByLink.map { $0[network.linkIndex(from: from, to: to)] ?? [] }
-            ?? network.slots(from: from, to: to)
-        loseFlights(in: slots, into: &trace)
+        loseFlights(in: network.slots(from: from, to: to), into: &trace)
     }
 
     /// Changes the faults that are given; the others stay.
@@ -104,7 +97,7 @@ extension Simulation {
         }
         switch order {
         case .deliver:
-            return deliverInOrder(flight, slot: slot, into: &trace)
+            return deliverInOrder(slot: slot, into: &trace)
         case .drop:
             network.remove(slot: slot)
             releaseNext(from: flight.message.from, to: flight.message.to)
@@ -139,7 +132,7 @@ extension Simulation {
             stamp: flight.stamp, event: eventCount, sentAt: flight.sentAt,
             arrivesAt: flight.arrivesAt, copyOf: flight.number)
         copy.isRepeat = flight.isRepeat
-        noteCopy(of: flight.number)
+        noteCopy(of: flight.number, flight.message)
         let slot = network.insert(copy)
         if isTimed {
             let time = max(now, flight.sentAt + draw(options.latency))
@@ -147,8 +140,10 @@ extension Simulation {
         }
     }
 
-    mutating func noteCopy(of number: MessageNumber) {
-        guard let slot = network.slot(of: number) else { return }
+    mutating func noteCopy(of number: MessageNumber, _ message: Message) {
+        guard let slot = network.slot(of: number, from: message.from, to: message.to) else {
+            return
+        }
         network.update(slot: slot) { $0.hasTwin = true }
     }
 

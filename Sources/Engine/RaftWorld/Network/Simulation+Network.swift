@@ -27,7 +27,7 @@ extension Simulation {
         guard hasLeft else { return }
         let link = network[message.from, message.to]
         if random.chance(partsPerMillion: link.faults.duplicate ?? options.duplicate) {
-            noteCopy(of: number)
+            noteCopy(of: number, message)
             let copy = assignNumber(message, into: &trace).number
             record(
                 .duplicated(message: number, copy: copy), at: message.from, because: event,
@@ -47,7 +47,7 @@ extension Simulation {
         guard random.chance(partsPerMillion: link.faults.duplicate ?? options.duplicate) else {
             return
         }
-        noteCopy(of: flight.number)
+        noteCopy(of: flight.number, flight.message)
         let copy = network.nextNumber()
         record(
             .duplicated(message: flight.number, copy: copy), at: flight.message.from,
@@ -152,19 +152,17 @@ extension Simulation {
     // MARK: Delivery
 
     /// Handles a message that reaches its receiver, or the point where it gets lost. The message is
-    /// moved out of the network, not copied. If it has to wait, it goes back into its slot, which
-    /// is the next free one.
+    /// moved out of the network, not copied. If it has to wait, it stays in its slot.
     mutating func land(slot: Int, into trace: inout [Event]) {
-        guard var flight = network.remove(slot: slot) else { return }
-        if flight.willBeLost {
+        guard let receiver = network.routeOfFlight(in: slot)?.to else { return }
+        if network.willBeLost(slot: slot) {
+            guard let flight = network.removeArrived(slot: slot) else { return }
             lose(flight, reason: .chance, into: &trace)
-        } else if nodes[flight.message.to.arrayIndex].isFrozen {
-            flight.isWaiting = true
-            _ = network.insert(flight)
-        } else if hasToWait(flight) {
-            flight.isBehind = true
-            _ = network.insert(flight)
-        } else {
+        } else if nodes[receiver.arrayIndex].isFrozen {
+            network.update(slot: slot) { $0.isWaiting = true }
+        } else if hasToWait(slot: slot) {
+            network.update(slot: slot) { $0.isBehind = true }
+        } else if let flight = network.removeArrived(slot: slot) {
             _ = receive(flight, into: &trace)
         }
     }

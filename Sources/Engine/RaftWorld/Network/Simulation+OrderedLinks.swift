@@ -19,34 +19,39 @@ extension Simulation {
     func inOrder(_ time: VirtualTime, _ message: borrowing Message) -> VirtualTime {
         let (from, to) = (message.from, message.to)
         guard isOrdered(from: from, to: to) else { return time }
-        return max(time, network.lastArrival(from: from, to: to) ?? time)
+        return max(time, network.lastArrival(from: from, to: to))
     }
 
-    /// Whether a message has to wait for an earlier one that is held or delayed.
+    /// Whether the message in a slot has to wait for an earlier one that is held or delayed.
     @inline(__always)
-    func hasToWait(_ flight: borrowing Flight) -> Bool {
-        let (from, to) = (flight.message.from, flight.message.to)
-        guard keepsOrder(from: from, to: to) else { return false }
-        return network.oldestInFlight(from: from, to: to).map { $0 < flight.number } ?? false
+    func hasToWait(slot: Int) -> Bool { blockingSlot(of: slot) != nil }
+
+    /// The slot of the oldest message that has to arrive before the one in this slot.
+    @inline(__always)
+    private func blockingSlot(of slot: Int) -> Int? {
+        guard let own = network.routeOfFlight(in: slot), keepsOrder(from: own.from, to: own.to),
+            let oldest = network.oldestSlot(from: own.from, to: own.to),
+            let other = network.routeOfFlight(in: oldest)
+        else { return nil }
+        return other.number < own.number ? oldest : nil
     }
 
     /// Releases the next message on the link, now that the one it waited for is gone.
     mutating func releaseNext(from: NodeID, to: NodeID) {
-        guard keepsOrder(from: from, to: to),
-            let number = network.firstBehind(from: from, to: to)
+        guard keepsOrder(from: from, to: to), let next = network.oldestSlot(from: from, to: to)
         else { return }
-        release(number)
+        if network.isBehind(slot: next) { release(slot: next) }
     }
 
     /// Releases all messages that no longer need to wait because their links changed.
     mutating func releaseUnblocked() {
-        for flight in network.flights where flight.isBehind { release(flight.number) }
+        for slot in network.slotsInOrder where network.isBehind(slot: slot) {
+            if !hasToWait(slot: slot) { release(slot: slot) }
+        }
     }
 
-    private mutating func release(_ number: Int) {
-        guard let slot = network.slot(of: number), let flight = network.flight(inSlot: slot),
-            !hasToWait(flight)
-        else { return }
+    private mutating func release(slot: Int) {
+        guard let flight = network.flight(inSlot: slot) else { return }
         reschedule(slot: slot, flight, at: now)
     }
 
@@ -62,16 +67,12 @@ extension Simulation {
 
     /// Delivers a message immediately at the user's request. On an ordered link, the earlier
     /// messages are delivered first.
-    mutating func deliverInOrder(
-        _ flight: Flight, slot: Int, into trace: inout [Event]
-    ) -> InputRefusal? {
-        let (from, to) = (flight.message.from, flight.message.to)
-        while keepsOrder(from: from, to: to), violation == nil,
-            let number = network.oldestInFlight(from: from, to: to), number < flight.number,
-            let slot = network.slot(of: number), let first = network.flight(inSlot: slot)
+    mutating func deliverInOrder(slot: Int, into trace: inout [Event]) -> InputRefusal? {
+        while violation == nil, let earlier = blockingSlot(of: slot),
+            let first = network.flight(inSlot: earlier)
         {
             // A frozen node accepts no messages.
-            if deliver(first, slot: slot, into: &trace) == .wrongState { return .wrongState }
+            if deliver(first, slot: earlier, into: &trace) == .wrongState { return .wrongState }
         }
         // One of those deliveries may have violated an invariant.
         return violation == nil ? deliverByHand(slot: slot, into: &trace) : nil

@@ -274,8 +274,9 @@ extension Simulation {
         cause = order
         // Sorting all messages costs more than the rest of a crash.
         guard network.slots.contains(where: { $0?.isWaiting == true }) else { return }
-        for flight in network.flights where flight.isWaiting && flight.message.to == id {
-            guard let slot = network.slot(of: flight.number) else { continue }
+        for slot in network.slotsInOrder {
+            guard let flight = network.flight(inSlot: slot) else { continue }
+            guard flight.isWaiting, flight.message.to == id else { continue }
             let time = now
             network.update(slot: slot) {
                 $0.isWaiting = false

@@ -33,8 +33,8 @@ extension Simulation {
     mutating func beginTiming(into trace: inout [Event]) {
         isTimed = true
         for server in nodes.indices { nodes[server].tickAnchor = lastTick }
-        for flight in network.flights {
-            guard let slot = network.slot(of: flight.number) else { continue }
+        for slot in network.slotsInOrder {
+            guard let flight = network.flight(inSlot: slot) else { continue }
             if network[flight.message.from, flight.message.to].isCut {
                 loseFlights(in: [slot], into: &trace)
             } else {
