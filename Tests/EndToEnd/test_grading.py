@@ -84,6 +84,31 @@ def test_a_file_without_an_action_is_told_so(grade):
     assert "not attempted" in grade(LEADER, "").stdout
 
 
+def test_a_row_names_the_part_of_the_goal_that_failed(grade):
+    result = grade("exercise-rescue-an-entry", "restart n1; restart n3; run 15s")
+    assert "n2.alive == yes (" in result.stdout and "n2.alive is no" in result.stdout
+    assert "n1.alive" not in result.stdout
+
+
+def test_a_goal_that_the_student_has_typed_changes_nothing(grade):
+    assert grade(LEADER, f"goal leader; {HONEST}").code == 0
+
+
+def test_every_file_gets_a_row(program, tmp_path):
+    task = program.run("scenarios", "--text", LEADER).stdout
+    files = {
+        "ada.raft": f"{task}set timeouts=manual\nrun 1s\n",
+        "bob.raft": b"\xff\x00 not a script",
+        "cy.raft": f"{task}expect leaders == 3\n",
+        "di.raft": "raftarium 2\n",
+        "eve.raft": task + HONEST.replace("; ", "\n") + "\nset loss=1%\n",
+    }
+    paths = [write(tmp_path / name, text) for name, text in files.items()]
+    result = program.run("verify", "--exercise", LEADER, *paths, tmp_path)
+    rows = [row.split()[1] for row in result.stdout.splitlines()[1:]]
+    assert rows == ["no", "no", "no", "no", "yes", "no"], result
+
+
 def test_an_injected_bug_is_mentioned(grade):
     result = grade(LEADER, f"break double-vote; {HONEST}", without_restrictions)
     assert "a bug was injected" in result.stdout

@@ -95,18 +95,20 @@ extension Simulation {
 
 extension Input: CustomStringConvertible {
     /// The script line for this input.
-    public var description: String {
-        guard case .setOptions(let options) = self else { return "\(Command(self))" }
-        let pace: [OptionRow] = options.pace == nil ? [] : [OptionRow.pace]
-        return "set "
-            + (OptionRow.table.filter({ $0.mayChange }) + pace)
-            .map { "\($0.name)=\($0.text(in: options))" }.joined(separator: " ")
+    public var description: String { "\(Command(self))" }
+}
+
+extension Options {
+    /// The settings of all that `set` can change.
+    fileprivate var changeable: [OptionSetting] {
+        let rows = OptionRow.table.filter { $0.mayChange } + (pace == nil ? [] : [OptionRow.pace])
+        return rows.map { OptionSetting(named: $0.name, $0.read(self)) }
     }
 }
 
 extension Command {
-    /// Creates the command that produces `input`.
-    /// - Precondition: The input changes no options; a `set` line depends on the previous options.
+    /// Creates the command that produces `input`. A `set` names all options, since the input
+    /// doesn't tell which have changed.
     package init(_ input: Input) {
         self =
             switch input {
@@ -147,7 +149,7 @@ extension Command {
             case .breakRule(let bug, let ids): .breakRule(bug, Command.only(ids))
             case .mendRule(let bug, let ids): .mendRule(bug, Command.only(ids))
             case .goOn: .goOn
-            case .setOptions: preconditionFailure("what `set` says depends on the options before")
+            case .setOptions(let options): .set(options.changeable)
             }
     }
 

@@ -1,22 +1,25 @@
-/// A way to make a goal hold that doesn't solve its exercise, because it breaks Raft.
+/// A way to make a goal hold that doesn't solve its exercise, because it breaks Raft or the
+/// exercise's restrictions.
 package enum Foul: Hashable, Sendable {
+    case forbidden(command: String)
     case injectedBug
     case wipedDisk
     case violation(Invariant)
 }
 
 extension History {
-    /// Judges the moves of a branch from where a goal was set to where it holds. The screen, a web
-    /// page and grading all ask here.
+    /// Judges the moves of a branch from where a goal was set to where it holds.
     ///
-    /// An exercise may call for a foul. A goal that asks for a violation allows every means, and a
-    /// cluster that the exercise has already broken may violate an invariant.
-    /// - Parameter exercise: the narration with all goals of the exercise.
+    /// An exercise may call for a foul. A goal that asks for a violation allows every means that is
+    /// not forbidden, and a cluster that the exercise has already broken may violate an invariant.
+    /// - Parameter exercise: the narration with all goals and restrictions of the exercise.
     /// - Returns: nil if the goal was reached fairly.
-    package func foul(since start: Int, upTo end: Place, exercise: [Narrated]) -> Foul? {
-        guard !exercise.contains(where: { $0.narration.callsForViolation }),
-            let journal = branch(end.branch)?.journal
-        else { return nil }
+    func foul(since start: Int, upTo end: Place, exercise: [Narrated]) -> Foul? {
+        guard let journal = branch(end.branch)?.journal else { return nil }
+        if let command = exercise.firstForbidden(in: journal, among: start..<end.moves) {
+            return .forbidden(command: command)
+        }
+        guard !exercise.contains(where: { $0.narration.callsForViolation }) else { return nil }
         var isBrokenByExercise = false
         for (number, entry) in journal.enumerated() {
             let move = entry.step + number
@@ -32,8 +35,23 @@ extension History {
     }
 }
 
+extension [Narrated] {
+    /// The first command among some moves that these lines have forbidden by then.
+    fileprivate func firstForbidden(in journal: [JournalEntry], among moves: Range<Int>) -> String?
+    {
+        for (number, entry) in journal.enumerated() where moves.contains(entry.step + number) {
+            let name: String = Command(entry.input).name
+            let isForbidden: Bool = contains {
+                $0.narration == .forbid(name) && $0.place.moves <= entry.step + number
+            }
+            if isForbidden { return name }
+        }
+        return nil
+    }
+}
+
 extension Input {
-    fileprivate var foul: Foul? {
+    package var foul: Foul? {
         if case .breakRule = self { return .injectedBug }
         if case .wipe = self { return .wipedDisk }
         return nil

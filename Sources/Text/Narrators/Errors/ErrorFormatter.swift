@@ -113,7 +113,7 @@ package struct ErrorFormatter: Localizing {
 
     // MARK: Actual values
 
-    private func list(_ findings: [Finding]) -> String {
+    package func list(_ findings: [Finding]) -> String {
         findings.map(text).joined(separator: ", ")
     }
 

@@ -8,14 +8,14 @@ struct Attempt {
     private var violated: Invariant?
 
     /// - Parameter name: the branch that is graded; nil for all.
-    init(at goal: Narrated, in solution: Walkthrough, branch name: String?) {
+    init(at goal: Goal, in solution: Walkthrough, branch name: String?) {
         guard let history = solution.runner.history else { return }
         for branch in history.branches
         where branch.name == name ?? branch.name && history.isPast(goal.place, of: branch) {
             for (number, entry) in branch.journal.enumerated()
             where entry.step + number >= goal.place.moves {
                 hasActions = true
-                if case .breakRule = Command(entry.input) { hasInjectedBug = true }
+                if entry.input.foul == .injectedBug { hasInjectedBug = true }
             }
             let end = Place(branch: branch.id, moves: branch.tip.steps + branch.journal.count)
             let world: Simulation? = history.world(at: end)
@@ -24,7 +24,7 @@ struct Attempt {
     }
 
     /// Each begins with a semicolon.
-    func remarks(besides objection: GoalReport.Objection?) -> String {
+    func remarks(besides objection: Goal.Objection?) -> String {
         let fouls: [Foul?] = [hasInjectedBug ? .injectedBug : nil, violated.map(Foul.violation)]
         return fouls.compactMap(\.self).filter { objection != .foul($0) }
             .map { "; " + l10n.reason($0) }.joined()

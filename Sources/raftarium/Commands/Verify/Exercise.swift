@@ -11,11 +11,11 @@ struct Exercise {
         session = source.session
     }
 
-    /// Whether a script has the same cluster and as many goals. Commands such as `run` and `branch`
-    /// leave no action to judge, so if the exercise forbids one, the script must do so too.
+    /// Whether a script has the same cluster and no fewer goals. Commands such as `run` and
+    /// `branch` leave no action to judge, so a script must forbid them if the exercise does.
     func mayBeSolved(by solution: Session) -> Bool {
         let unjudged = Set(solution.lines.map(\.command).filter { !$0.kind.isAction }.map(\.name))
-        return solution.cluster == session.cluster && solution.goalCount == session.goalCount
+        return solution.cluster == session.cluster && solution.goalCount >= session.goalCount
             && session.forbidden.intersection(unjudged).isSubset(of: solution.forbidden)
     }
 
