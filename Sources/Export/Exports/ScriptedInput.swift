@@ -18,14 +18,14 @@ struct ScriptedInput {
         if case .setOptions = input { nil } else { Command(input) }
     }
 
-    var name: String { input.commandName }
+    var name: String { Command(input).name }
 
     /// The line of script that repeats it exactly.
     var line: String { input.line(changing: options) }
 
     /// The line for a reader: without defaults, and with the notations `m7` and `@1KiB` in words.
     func readable(_ l10n: Localizer) -> String {
-        let brief = l10n.withDisplayNames(command?.withoutDefaults.description ?? line)
+        let brief = l10n.nodeNames.displaying(command?.withoutDefaults.description ?? line)
         return brief.split(separator: " ", omittingEmptySubsequences: false).map { word in
             if case .message(let number, _) = input, word == "m\(number)" {
                 return l10n.say("export.message", ["number": number])

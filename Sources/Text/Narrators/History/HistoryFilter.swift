@@ -38,7 +38,9 @@ package struct HistoryFilter: Hashable, Sendable {
     }
 
     /// The same, with the node names that the screen shows.
-    package func text(_ l10n: Localizer) -> String { l10n.withDisplayNames(description) }
+    package func text(_ l10n: Localizer) -> String {
+        l10n.nodeNames.displaying(description, as: .words)
+    }
 
     /// Whether a row passes.
     /// - Parameter events: the history's events; only the row's own are read.

@@ -34,7 +34,7 @@ package struct OrderedDelivery {
             "delivery.inOrder", count: names.count,
             [
                 "messages": names.count > Self.mostNames ? range : l10n.series(names),
-                "undo": l10n.key(.visitedBack), "line": l10n.withDisplayNames("\(reorder)"),
+                "undo": l10n.key(.visitedBack), "line": l10n.nodeNames.displaying("\(reorder)"),
             ])
     }
 }

@@ -89,6 +89,6 @@ extension Localizer {
 
     /// A command, short enough for a sentence.
     package func quoted(_ command: ParsedLine) -> String {
-        String(withDisplayNames(command.briefDescription).prefix(Self.maxQuoteLength))
+        String(nodeNames.displaying(command.briefDescription).prefix(Self.maxQuoteLength))
     }
 }

@@ -33,7 +33,7 @@ package struct StopFormatter: Localizing {
         guard l10n.brevity > 0, let change = part.values.first(where: \.hasChanged) else {
             return text(of: part)
         }
-        return text(of: change)
+        return text(of: change, in: part.condition)
     }
 
     package func reason(_ stop: ConditionStop) -> String {
@@ -44,7 +44,9 @@ package struct StopFormatter: Localizing {
         // "no leader" has no operand, and its unchanged value would only repeat it.
         let isComparison: Bool =
             part.values.count <= Self.operandCount && part.condition != .not(.leader)
-        let values: [String] = part.values.filter { $0.hasChanged || isComparison }.map(text)
+        let values: [String] = part.values.filter { $0.hasChanged || isComparison }.map {
+            text(of: $0, in: part.condition)
+        }
         if case .changes = part.condition, let change = values.first { return change }
         let details: [String] = values + part.messages.map(text)
         let condition: String = text(of: part.condition)
@@ -66,13 +68,19 @@ package struct StopFormatter: Localizing {
         }
     }
 
-    private func text(of value: ConditionStop.Value) -> String {
-        let new: String = l10n.withDisplayNames(value.new)
+    private func text(of value: ConditionStop.Value, in condition: Condition) -> String {
+        /// A field may hold a node, but the value of a key is the user's text.
+        func shown(_ text: String) -> String {
+            switch condition {
+            case .value, .noValue, .not(.value), .not(.noValue): text
+            default: l10n.nodeNames.displaying(text, as: .words)
+            }
+        }
+        let new: String = shown(value.new)
         guard value.hasChanged, let old = value.old else {
             return say("finding.fieldIs", ["field": value.name, "value": new])
         }
-        return say(
-            "stop.changed", ["field": value.name, "old": l10n.withDisplayNames(old), "new": new])
+        return say("stop.changed", ["field": value.name, "old": shown(old), "new": new])
     }
 
     private func text(of message: SentMessage) -> String {

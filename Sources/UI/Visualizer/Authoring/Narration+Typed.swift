@@ -1,3 +1,4 @@
+import Debugger
 import RaftSim
 
 /// Narration as it is typed at the prompt, where text needs no quotes and `#` starts no comment.
@@ -5,8 +6,7 @@ extension Narration {
     /// Parses a line such as `say Nobody leads yet.` Nil for other commands, and for quoted text.
     init?(unquoted line: String) {
         let keyword: Substring = line.prefix { !$0.isWhitespace }
-        let text: String = line.dropFirst(keyword.count + 1).split(separator: " ").joined(
-            separator: " ")
+        let text: String = String(line.dropFirst(keyword.count + 1)).trimmed
         if keyword == "ask" {
             self.init(question: text)
             return
@@ -40,7 +40,7 @@ extension Narration {
     }
 
     private static func unquoting(_ part: Substring) -> String? {
-        let text: String = part.split(whereSeparator: \.isWhitespace).joined(separator: " ")
+        let text: String = String(part).trimmed
         if isQuoted(text) { return try? SessionParser.name(in: text[...]) }
         return text.isEmpty ? nil : text
     }

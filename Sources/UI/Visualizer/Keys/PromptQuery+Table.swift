@@ -15,14 +15,16 @@ extension PromptQuery {
             "goto STEP | TIME | \"MARK\" | mN WHAT | INDEX [tTERM] WHAT [NODE]",
             example: "goto 41 applied n3",
             offers: ["sent", "arrived", "proposed", "committed", "applied"]
-        ) { $0.goTo($1.words, $1.line) },
+        ) { $0.goTo($1.words, $1.line) }
+        .namingNodes(afterWords: 2),
         PromptQuery("t TIME", example: "t 1.2s") {
             $1.words.count == 1 && $0.goToTime($1.words[0])
         },
         PromptQuery(
             "back [N] [event|tick] | until CONDITION", example: "back until leader == n2",
             offers: ["until", "event", "tick"]
-        ) { $0.goBack($1.words, $1.line) },
+        ) { $0.goBack($1.words, $1.line) }
+        .namingNodes(as: .condition, afterWords: 2),
         PromptQuery(
             "breakpoint [FILE:LINE | NAME | off]", example: "breakpoint raft.go:61",
             offers: ["off"]
@@ -46,11 +48,13 @@ extension PromptQuery {
         PromptQuery.withEffects("marks", example: "marks") { model, words in
             words.isEmpty ? [.open(PageOverlay(model.player.marksPage(model.l10n)))] : nil
         },
-        PromptQuery(WhyQuestion.usage, example: "why vote n4") { $0.askWhy($1.words) },
+        PromptQuery(WhyQuestion.usage, example: "why vote n4") { $0.askWhy($1.words) }
+            .namingNodes(),
         PromptQuery(
             "can CONDITION [BOUND=N]…", example: "can n2.role == leader depth=8",
             offers: ["two", "leaders", "violation"]
-        ) { $0.explore($1.line) },
+        ) { $0.explore($1.line) }
+        .namingNodes(as: .condition),
         PromptQuery(
             "logs TERM… | TERM… [leader=NODE] [term=N] [commit=N] [down=NODES]",
             example: "logs 1 1 4 | 1 1 | 1 2 2"
@@ -70,10 +74,12 @@ extension PromptQuery {
         },
         PromptQuery.withEffects("entry INDEX [nN]", example: "entry 41") { model, words in
             Inspector(model: model).open(entryNamed: words)
-        },
+        }
+        .namingNodes(afterWords: 2),
         PromptQuery.withEffects("inspect mN", example: "inspect m12") { model, words in
             Inspector(model: model).open(named: words)
-        },
+        }
+        .namingNodes(),
         PromptQuery("present [off]", example: "present", offers: ["off"]) {
             $0.present($1.words)
         },
@@ -88,7 +94,8 @@ extension PromptQuery {
         PromptQuery(
             "filter [NODE]… [\(HistoryFilter.Kind.usage)]… [WORDS]", example: "filter n3 votes",
             offers: HistoryFilter.Kind.allCases.map(\.rawValue)
-        ) { $0.filter($1.words) },
+        ) { $0.filter($1.words) }
+        .namingNodes(),
         PromptQuery(
             "rules [\(ruleSetNames.joined(separator: " | "))]", example: "rules paper",
             offers: ruleSetNames

@@ -1,4 +1,5 @@
 import Narrators
+import RaftSim
 
 /// A command that the prompt and linear mode accept besides script commands. A query changes
 /// only what the user looks at, so it is not recorded.
@@ -20,6 +21,9 @@ struct PromptQuery: Sendable {
     private(set) var show: ScreenHandler?
     /// How many arguments linear mode accepts, and the function that answers the query there.
     private(set) var linearAnswer: (count: ClosedRange<Int>, answer: LinearHandler)?
+
+    /// Which part of its line may name nodes; nil if none does.
+    private var nodes: (afterWords: Int, form: NodeNames.Form)?
 
     var name: String { String(usage.prefix { $0 != " " }) }
 
@@ -49,6 +53,23 @@ struct PromptQuery: Sendable {
         var query = self
         query.linearAnswer = (count, answer)
         return query
+    }
+
+    /// The same query, whose line may name nodes after its first words.
+    func namingNodes(as form: NodeNames.Form = .words, afterWords count: Int = 1) -> PromptQuery {
+        var query = self
+        query.nodes = (count, form)
+        return query
+    }
+
+    /// The arguments of a typed line, with IDs in place of the names of nodes.
+    func arguments(of typed: String, _ names: NodeNames) -> Arguments {
+        var line: String = typed
+        if let nodes {
+            let rest: Substring = typed.after(words: nodes.afterWords)
+            line = typed.dropLast(rest.count) + names.resolving(String(rest), as: nodes.form)
+        }
+        return (line.split(separator: " ").dropFirst().map(String.init), line)
     }
 
     static let screenQueries: [PromptQuery] = table.filter { $0.show != nil }

@@ -14,7 +14,8 @@ enum TypedLine {
     /// Running it reports what is wrong. A caption without quotes is in no language either.
     case invalid(ParsedLine)
 
-    /// - Parameter text: without leading colons.
+    /// - Parameter text: without leading colons. It may have the names that the screen gives to
+    ///   nodes, which are resolved here.
     init(_ text: String, in model: Model) {
         let words: [String] = text.split(separator: " ").map(String.init)
         guard let word = words.first else {
@@ -25,18 +26,19 @@ enum TypedLine {
         if let step = Int(text), step >= 0 {
             self = .step(step)
         } else if let query = PromptQuery.screenQuery(named: word) {
-            self = .query(query, (arguments, text))
+            self = .query(query, query.arguments(of: text, model.l10n.nodeNames))
         } else if word == "q" || word == "quit" {
             self = .quit
         } else if word == "help" {
             self = .help(about: arguments.joined(separator: " "))
         } else {
-            self.init(model.parse(text), in: model)
+            self.init(command: text, in: model)
         }
     }
 
-    private init(_ line: ParsedLine, in model: Model) {
-        if let guess = GuessedCommand(line, in: model) {
+    private init(command text: String, in model: Model) {
+        let line: ParsedLine = model.parse(model.l10n.nodeNames.resolving(text))
+        if let guess = GuessedCommand(text, parsed: line, in: model) {
             self = .guess(guess)
         } else if line.scriptLine != nil || model.backend.check(line.description) == .valid {
             self = .command(line)

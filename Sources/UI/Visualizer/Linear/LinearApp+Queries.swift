@@ -8,7 +8,7 @@ extension LinearApp {
     func node(_ rest: [String]) -> NodeID? {
         guard let name = rest.first else { return model.target }
         if name == "leader" { return model.world.leader }
-        return model.world.nodeID(named: name)
+        return model.node(named: name)
     }
 
     /// The help on a query, an action, or whatever `:help` knows.

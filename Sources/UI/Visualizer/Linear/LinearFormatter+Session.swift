@@ -47,9 +47,7 @@ extension LinearFormatter {
         }
         let advice =
             nearest.map { say("linear.didYouMean", ["value": $0]) } ?? say("linear.menuListsWhatIs")
-        return line(
-            .error,
-            say("linear.isNotKnownHere", ["text": l10n.withDisplayNames(text), "advice": advice]))
+        return line(.error, say("linear.isNotKnownHere", ["text": text, "advice": advice]))
     }
 
     func wrongUse(of query: PromptQuery, _ text: String) -> String {

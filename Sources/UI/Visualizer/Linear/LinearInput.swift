@@ -28,10 +28,9 @@ enum LinearInput {
         if let query = PromptQuery.linear(named: first), query.takes(rest) {
             return .query(query, rest)
         }
-        if let node = model.world.nodeID(named: first), rest.isEmpty,
-            let query = PromptQuery.linear(named: "node")
-        {
-            return .query(query, ["\(node)"])
+        let nodeName: String? = [words[0], first].first { model.node(named: $0) != nil }
+        if let nodeName, rest.isEmpty, let query = PromptQuery.linear(named: "node") {
+            return .query(query, [nodeName])
         }
         switch TypedLine(text, in: model) {
         case .command, .query: return .command(text)
@@ -39,7 +38,7 @@ enum LinearInput {
         case _ where model.backend.check(text) != nil: return .command(text)
         case .blank, .step, .quit, .help, .guess, .invalid: break
         }
-        if let last = words.last, let node = model.world.nodeID(named: last), words.count > 1,
+        if let last = words.last, let node = model.node(named: last), words.count > 1,
             let action = action(named: words.dropLast().joined(separator: " ").lowercased())
         {
             return .actionAt(action, node)
@@ -69,5 +68,12 @@ enum LinearInput {
             + Grammar.table.map(\.name)
         return SpellingSuggester.nearest(to: text, among: actions + names)
             ?? ParseErrorFormatter.suggestion(by: first, among: names + actions)
+    }
+}
+
+extension Model {
+    /// The node with this ID, or with this name on the screen.
+    func node(named word: String) -> NodeID? {
+        world.nodeID(named: l10n.nodeNames.resolving(word, as: .words))
     }
 }

@@ -16,7 +16,7 @@ extension Model {
             let isMistyped: Bool =
                 isLogs
                 ? acceptCommand(text.split { $0.isNewline }.joined(separator: "; "))
-                : acceptLines(withBareNames(l10n.withNodeIDs(text)))
+                : acceptLines(text)
             if prompt.keepsTypo, isMistyped, input.prompt == nil {
                 var kept: Prompt = prompt
                 kept.isRejected = true
@@ -34,7 +34,7 @@ extension Model {
         case .edit(let entry): change(entry, to: text)
         case .node: break
         case .mark: setMark(text)
-        case .filter: filter(by: l10n.withNodeIDs(text))
+        case .filter: filter(by: l10n.nodeNames.resolving(text, as: .words))
         case .goToMark: if !text.isEmpty { goToMark(text) }
         case .rename(let name): rename(name, to: text)
         case .partition(let side):
@@ -54,23 +54,6 @@ extension Model {
         let isPair: Bool =
             parts.count == 2 && !parts.contains { $0.contains(" ") || $0.contains("\"") }
         return isPair && !world.isObserved ? "put \(parts[0]) \(parts[1])" : typed
-    }
-
-    /// Reads `d` as the node `(d)` where that turns an invalid line into a command.
-    private func withBareNames(_ line: String) -> String {
-        var words = line.split(separator: " ").map(String.init)
-        var isCommand: Bool {
-            (try? SessionParser().parseLine(words.joined(separator: " "))) != nil
-        }
-        guard !l10n.names.isEmpty, !isCommand,
-            !["say", "ask", "mark", "title"].contains(words.first)
-        else { return line }
-        for index in words.indices {
-            guard let node = l10n.names.firstIndex(of: "(\(words[index]))") else { continue }
-            words[index] = NodeID(node + 1).description
-            if isCommand { return words.joined(separator: " ") }
-        }
-        return line
     }
 
     /// Runs the lines of a paste in order. It stops at the first line that fails, and puts
@@ -112,7 +95,7 @@ extension Model {
         case .query(let query, let arguments):
             // A query's other errors are answers, such as that a node is still the leader.
             guard query.show?(&self, arguments) == false else { break }
-            let example = l10n.withDisplayNames(query.example)
+            let example = l10n.nodeNames.displaying(query.example, as: .words)
             showNotice(
                 l10n.say("notice.expectedUsage", ["usage": query.usage, "example": example]),
                 of: text, isError: true)
@@ -142,7 +125,7 @@ extension Model {
         if let text = line.text, backend.perform(text, in: &self) { return }
         let (branch, parent) = (history.current, history.branch.name)
         let (options, requestCount) = (world.options, world.requests.count)
-        let echo = l10n.withDisplayNames(echo ?? line.description)
+        let echo = echo ?? l10n.nodeNames.displaying(line.description)
         let delivery = OrderedDelivery(line.script, in: world)
         let (oldStop, origin) = (runner.stopCondition, history.moves)
         let selecting = MessageSelectionChange(by: line.script, in: self)
@@ -195,7 +178,8 @@ extension Model {
         var echo: String?
         // A key's crash always loses the unsynced writes, so its echo need not say so.
         if case .crash(let node, keep: 0, _) = command {
-            echo = l10n.say("status.crash", ["target": node])
+            let target: String = l10n.nodeNames.displaying("\(node)", as: .words)
+            echo = l10n.say("status.crash", ["target": target])
         }
         perform(ParsedLine(command), echo: echo)
     }
@@ -208,7 +192,7 @@ extension Model {
         if let leader = world.leader, isChosenByRole || command.isMeantForLeader {
             aimed = command.aimed(atLeader: leader)
         }
-        perform(ParsedLine(aimed), echo: command.withoutDefaults.description)
+        perform(ParsedLine(aimed), echo: l10n.nodeNames.displaying("\(command.withoutDefaults)"))
     }
 
     /// Proposes what the user typed. It stays text, because attached code takes any words.
@@ -216,7 +200,7 @@ extension Model {
     mutating func propose(_ typed: String, at node: NodeID) -> ParsedLine {
         let target: NodeReference = node == world.leader ? .leader : .node(node)
         let line = parse("propose \(target) \(typed)")
-        perform(line, echo: "propose \(node) \(typed)")
+        perform(line, echo: "propose \(l10n.name(node)) \(typed)")
         return line
     }
 
@@ -320,7 +304,7 @@ extension Model {
         guard history.current != branch.id else { return true }
         runner.history?.moveClock(to: last.time)
         let result = l10n.say("notice.forgotten", ["branch": branch.name])
-        showNotice(result, of: l10n.withDisplayNames(last.input.line(changing: world.options)))
+        showNotice(result, of: l10n.nodeNames.displaying(last.input.line(changing: world.options)))
         return true
     }
 

@@ -195,8 +195,9 @@ struct StatusLine: ModelLocalizing {
             parts.append(Part(forms: forms("manual.status"), style: .text, place: .warning))
         }
         if let condition = model.runner.stopCondition {
+            let shown: String = l10n.nodeNames.displaying("\(condition)", as: .condition)
             let text: String = TextMetrics.truncated(
-                l10n.withDisplayNames(say("status.stopsWhen", ["condition": condition])),
+                say("status.stopsWhen", ["condition": shown]),
                 columns: model.size.width / 2 - 4, glyphs: model.glyphs)
             parts.append(Part(forms: [text], style: .noticeWarning, place: .warning))
         }
