@@ -56,6 +56,16 @@ def test_quitting_warns_once_if_work_would_be_lost(
     assert output.count("> quit") == count + 1 and "> nodes" not in output
 
 
+@pytest.mark.parametrize(
+    ("lines", "count"), [("run 1s\n", 0), (WORK, 1), (f"{WORK}lessons split-vote\n", 1)]
+)
+def test_without_a_recording_quitting_warns_of_captions(
+    program: Program, folder: Path, lines: str, count: int
+) -> None:
+    output = session(program, folder, lines + "quit\nquit\n", "--no-record").stdout
+    assert output.count("quit again") == count and output.count("Done: exiting") == 1
+
+
 @pytest.mark.screen
 def test_the_first_q_warns_and_the_session_is_saved_elsewhere(
     program: Program, folder: Path, broken_state: Path

@@ -70,7 +70,7 @@ struct LinearLoop {
     private mutating func postponesQuit() -> Bool {
         // The recorder can judge only the lines that it has.
         emit([])
-        guard let warning = recorder.takeLossWarning() else { return false }
+        guard let warning = recorder.takeLossWarning(for: app.model) else { return false }
         emit(app.postponeQuit(warning: warning))
         return true
     }

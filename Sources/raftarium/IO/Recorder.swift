@@ -93,10 +93,19 @@ final class Recorder {
     var l10n = Localizer(catalog: ProgramLanguage.current.catalog)
 
     /// A warning if quitting now would lose work. It comes again only after more work.
-    func takeLossWarning() -> String? {
-        if file.hasWorkAtRisk {
+    ///
+    /// A user who has turned recording off expects to lose the actions, but not what they wrote.
+    func takeLossWarning(for model: Model) -> String? {
+        let losesCaptions: Bool = !writesToDisk && model.hasUserCaptions && file.hasGrownSinceNotice
+        if file.hasWorkAtRisk || losesCaptions {
             file.acceptRisk()
             return l10n.say("notice.wouldLoseWork")
+        }
+        if !writesToDisk, model.hasCaptionsBehindLesson, let own = suspended[0],
+            own.hasGrownSinceNotice
+        {
+            own.acceptRisk()
+            return l10n.say("notice.wouldLoseOtherCaptions")
         }
         // `:export` saves only the current recording.
         let others = (earlier + suspended.values).filter(\.hasWorkAtRisk)

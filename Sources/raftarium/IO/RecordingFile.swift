@@ -45,8 +45,10 @@ final class RecordingFile {
 
     /// Whether quitting would lose something that the user has done, without their knowing.
     var hasWorkAtRisk: Bool {
-        writeError != nil && size != sizeAtLastNotice && !StateFolder.isUnused(Data(contents))
+        writeError != nil && hasGrownSinceNotice && !StateFolder.isUnused(Data(contents))
     }
+
+    var hasGrownSinceNotice: Bool { size != sizeAtLastNotice }
 
     /// Call it when the user has been warned of a loss, or has saved a copy.
     func acceptRisk() { sizeAtLastNotice = size }

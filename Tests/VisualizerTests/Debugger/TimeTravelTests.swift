@@ -243,6 +243,15 @@ struct BranchScreenTests {
         #expect(model.history.branch.name == "two down")
     }
 
+    @Test("pruning a branch that has a caption of its own takes a second key")
+    func pruneCaptioned() {
+        var model = forked()
+        press(":say Mine\nBk\nBjx", on: &model)
+        #expect(model.history.branches.count == 2 && model.input.notice?.isError == true)
+        press("x", on: &model)
+        #expect(model.history.branches.count == 1)
+    }
+
     @Test("the branch tree switches, renames, compares and prunes branches")
     func tree() throws {
         var model = forked()

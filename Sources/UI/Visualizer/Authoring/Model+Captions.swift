@@ -7,6 +7,11 @@ extension Model {
     /// Whether the user has typed a caption or a question, and so has something to publish.
     package var hasUserCaptions: Bool { !userCaptions.isEmpty }
 
+    /// The same for the cluster that waits while a lesson is open.
+    package var hasCaptionsBehindLesson: Bool {
+        lessonState.suspended.first?.hasUserCaptions == true
+    }
+
     var userCaptions: [Narrated] {
         runner.narration.filter { $0.line == 0 && $0.narration.isCaption }
     }
@@ -32,7 +37,7 @@ extension Model {
             line.view = ShownView(of: self)
         }
         let count: Int = runner.narration.count
-        perform(ParsedLine(line), echo: text)
+        perform(ParsedLine(line), echo: l10n.nodeNames.displaying(text))
         guard runner.narration.count > count, narration.removableText != nil || narration.isTitle
         else { return }
         lessonState.visitedPage = nil

@@ -56,7 +56,7 @@ extension Recorder {
         if let arguments = model.exportRequest.take() {
             model.lendTerminal(to: SessionExport(recorder: self, arguments: arguments).runAndWait)
         }
-        if model.canPostponeQuit, let warning = takeLossWarning() {
+        if model.canPostponeQuit, let warning = takeLossWarning(for: model) {
             model.postponeQuit(warning: warning)
         }
     }

@@ -10,6 +10,8 @@ struct BranchTree: KeyedOverlay {
     private var selected: BranchID
     /// The branch that takes over the selection once the selected one is pruned.
     private var fallback: BranchID
+    /// The branch whose captions the last key has warned of.
+    private var warned: BranchID?
 
     init(in model: Model) {
         selected = model.history.current
@@ -21,6 +23,7 @@ struct BranchTree: KeyedOverlay {
         let ids: [BranchID] = BranchRow.all(model.history).map(\.id)
         let index = ids.firstIndex(of: branch.id) ?? 0
         let above = ids[max(index - 1, 0)]
+        let isWarned: Bool = warned.take() == branch.id
         selected = branch.id
         switch key {
         case .up, .character("k"): selected = above
@@ -31,7 +34,7 @@ struct BranchTree: KeyedOverlay {
         case .character("r"): return [.open(Prompt(.rename(branch.name), text: branch.name))]
         case .character("x"), .character("d"):
             fallback = above
-            return [prune(branch, in: model)]
+            return [prune(branch, isWarned: isWarned, in: model)]
         case .character("="), .character("c"): return compare(with: branch, in: model)
         case .escape, .character("q"), .character("B"), .control("c"): return [.close]
         default: return nil
@@ -61,13 +64,30 @@ struct BranchTree: KeyedOverlay {
         return .jump(to: Place(branch: branch.id, moves: branch.tip.moves))
     }
 
-    private func prune(_ branch: Branch, in model: Model) -> Effect {
+    /// Pruning can't be undone, so a branch with the user's words takes a second key.
+    private mutating func prune(_ branch: Branch, isWarned: Bool, in model: Model) -> Effect {
         let items = model.lessonState.presentation?.script.items ?? []
-        let isPresented = items.contains { $0.place.branch == branch.id }
-        guard isPresented else { return .prune(branch: branch.name) }
-        let key = model.l10n.key(.present)
-        return .show(
-            .error(model.l10n.say("notice.toldBranch", ["name": branch.name, "key": key])))
+        if items.contains(where: { $0.place.branch == branch.id }) {
+            let key = model.l10n.key(.present)
+            return .show(
+                .error(model.l10n.say("notice.toldBranch", ["name": branch.name, "key": key])))
+        }
+        guard !isWarned, hasOwnText(branch, in: model) else { return .prune(branch: branch.name) }
+        warned = branch.id
+        return .show(.error(model.l10n.say("notice.wouldPruneCaptions", ["name": branch.name])))
+    }
+
+    /// Whether a caption, a question or a mark exists only on this branch.
+    private func hasOwnText(_ branch: Branch, in model: Model) -> Bool {
+        func isOnBranch(_ item: Narrated) -> Bool {
+            item.place.branch == branch.id && item.place.moves > branch.forkMoves
+        }
+        let written: [Narrated] = model.runner.narration.filter {
+            $0.narration.removableText != nil
+        }
+        let elsewhere = Set(written.filter { !isOnBranch($0) }.map(\.narration))
+        let canBePruned: Bool = branch.parent != nil && branch.id != model.history.current
+        return canBePruned && written.contains { !elsewhere.contains($0.narration) }
     }
 
     /// Compares a branch with the current one, or the current one with its parent.
