@@ -24,6 +24,8 @@ package struct ExportSource: Sendable {
     private(set) var legs: [Leg]
     /// Whether its captions tell the main events of a session that has none of its own.
     private(set) var hasEventCaptions = false
+    /// Whether it is a recording, in which a revision has labeled the captions that it affects.
+    let hasReviewedCaptions: Bool
     /// The narration of all branches.
     private let items: [Narrated]
     private let withdrawn: Set<Narration>
@@ -57,6 +59,7 @@ package struct ExportSource: Sendable {
         history.limits = nil
         self.history = history
         title = walkthrough.title
+        hasReviewedCaptions = walkthrough.isLinear
         self.items = walkthrough.items
         withdrawn = Set(walkthrough.runner.withdrawnLines)
         guard name != nil || walkthrough.isLinear else {
@@ -144,7 +147,7 @@ package struct ExportSource: Sendable {
 extension ExportSource {
     /// What a page says. The end of a captioned session is a page even without a caption.
     func sentences(of page: ScriptPage, _ l10n: Localizer) -> [String] {
-        guard page.captions.isEmpty else { return page.sentences }
+        guard page.captions.isEmpty else { return catalog.shown(page).sentences }
         // An exercise ends with its task.
         for case .goal in page.lines.map(\.narration) { return [] }
         let all: [ScriptPage] = pages

@@ -93,7 +93,7 @@ struct RunCommand: ParsableCommand, ValidatedCommand {
             printOut("> \(line)")
             for event in runner.events(since: outcome) { printOut("\(event)") }
         } else if case .narration(.say(let text)) = line.command {
-            printOut(text)
+            printOut(line.isUnchecked ? ProgramLanguage.ofExports.labelingUnchecked(text) : text)
         }
         if let world = runner.history?.world, let note = PartialCompaction(line.command, in: world)
         {

@@ -85,7 +85,8 @@ private struct ConfigReader {
         }
         // A configuration that is older than these actions may already use their default keys.
         let yielding: Set<Action> = [
-            .whatIf, .remove, .edit, .insert, .source, .breakpoint, .editor, .hints,
+            .whatIf, .remove, .edit, .insert, .source, .breakpoint, .editor, .hints, .moveEarlier,
+            .moveLater,
         ]
         for clash in KeyMap(config.keys).clashes
         where config.keys[clash.loser] != nil || !yielding.contains(clash.loser) {

@@ -4,6 +4,7 @@ import Localization
 import Narrators
 import Platform
 import RaftSim
+import Visualizer
 
 /// A script and its origin: a file, standard input, a scenario from the library, or the
 /// newest recording.
@@ -169,6 +170,7 @@ struct ScriptSource {
             }
             source.session.lines[index].command = .cluster(plan)
         }
+        source.session.labelCaptions(writtenFor: session, limits: limits)
         return source
     }
 

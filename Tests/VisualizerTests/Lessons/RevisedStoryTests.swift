@@ -117,6 +117,46 @@ struct RevisedStoryTests {
         #expect(last.isUnchecked == isUnchecked)
     }
 
+    @Test("a caption about a snapshot's chunks is labeled if their number changes")
+    func chunks() throws {
+        var model: Model = modelAfter(
+            """
+            set chunk=1KiB bandwidth=1MiB
+            run until leader
+            crash n1
+            say Down
+            propose leader put a @1500B
+            run 50ms
+            snapshot leader
+            compact leader 2
+            restart n1
+            run until transfers == 1
+            """, nodes: 3, seed: 7, isRecorded: true)
+        press(":say Both chunks are on their way\n:say n1 is back\n", on: &model)
+        let propose = try #require(model.pastEntries().first { model.text(of: $0).contains("put") })
+        model.change(propose, to: "propose leader put a @3KiB")
+        while model.isSearching { model.advanceSearch() }
+        #expect(unchecked(model) == ["Both chunks are on their way"])
+    }
+
+    @Test("a question is labeled if its answer comes out differently, also before the edit")
+    func question() throws {
+        var model: Model = modelAfter("run 10ms", nodes: 3, seed: 7, isRecorded: true)
+        press(":ask Who wins? answer n2\n:run until leader\n:say Elected\n", on: &model)
+        try insert("crash n2", after: "Who wins? answer n2", in: &model)
+        #expect(unchecked(model) == ["Who wins?", "Elected"])
+    }
+
+    @Test("editing an action keeps a value that looks like a node")
+    func valueLikeNode() throws {
+        var model: Model = modelAfter("cluster nodes=3 names=S1..S3\nrun until leader")
+        press(":propose S1 put S2 n3\n:run 50ms\n=;", on: &model)
+        #expect(model.input.prompt?.field.text == "propose S1 put S2 n3")
+        press("\n", on: &model)
+        while model.isSearching { model.advanceSearch() }
+        #expect(model.history.journal.map { "\($0.input)" } == ["propose n1 put S2 n3"])
+    }
+
     @Test("playback waits while a caption is typed, and then goes on")
     func typingHoldsClock() {
         var model: Model = modelAfter(keys: "p\n ")

@@ -283,6 +283,15 @@ struct ActionFixture: Sendable {
                     $1.history.journal.count == 2 && $1.world.now == $0.history.branch.tip.time
                 },
                 disabled: Disabled(reason: "nothing follows this step"))
+        case .moveEarlier, .moveLater:
+            ActionFixture(
+                session: "run until leader\ncrash n4\nrun 50ms",
+                before: keys("="),
+                holds: {
+                    let shift: Int = $1.history.journal[0].step - $0.history.journal[0].step
+                    return action == .moveEarlier ? shift < 0 : shift > 0
+                },
+                disabled: Disabled(reason: "no action or caption is selected"))
         case .nameBranch:
             ActionFixture(
                 session: leader, before: keys("S1x"), typed: "-b",

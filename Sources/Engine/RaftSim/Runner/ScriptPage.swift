@@ -49,6 +49,15 @@ package struct ScriptPage: Hashable, Sendable {
         return view != nil && last?.place != place ? nil : last?.narration.focus
     }
 
+    /// The same page with other captions.
+    package func mapping(_ caption: (Narrated) -> Narrated) -> ScriptPage {
+        var page: ScriptPage = self
+        for index in lines.indices where lines[index].narration.isCaption {
+            page.lines[index] = caption(lines[index])
+        }
+        return page
+    }
+
     /// Splits narration into pages.
     /// - Parameters:
     ///   - items: The presented lines, in order.

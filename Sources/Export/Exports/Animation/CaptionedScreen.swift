@@ -106,6 +106,7 @@ extension ExportCaption {
             text.split(separator: "\n").map { CaptionMarkup(String($0)).plain }.joined(
                 separator: "\n")
         }
+        let page: ScriptPage = catalog.shown(page)
         let sentences: [ExportCaption] = page.sentences.map { ExportCaption(.narration, plain($0)) }
         guard let asked = page.question else { return sentences }
         let question: String = plain(asked.text)

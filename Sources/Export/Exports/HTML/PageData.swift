@@ -178,7 +178,7 @@ struct PageData {
             if number == 0 { addScene(world, page: page) }
             article.add(sentence: text, stop: stops.count - 1)
         }
-        guard let question = page.question else { return }
+        guard let question = l10n.catalog.shown(page).question else { return }
         addTextStop(.question, question.text, item, world)
         if sentences.isEmpty { addScene(world, page: page) }
         article.add(question: question.text, answer: question.answer, stop: stops.count - 1)

@@ -137,8 +137,10 @@ package struct FigurePlan {
         indexes[name].map { link(to: name, article.figures[$0]) }
     }
 
-    /// The captions whose scene is no longer the one that their figure has shown.
+    /// The captions whose scene is no longer the one that their figure has shown. Almost every
+    /// scene changes a little with a revision, so a recording goes by its labels instead.
     package var changedCaptions: [String] {
+        guard !article.hasReviewedCaptions else { return [] }
         var shown: [String: String] = [:]
         for match in matches.values {
             for page in match.pages { shown[page] = match.formerScene }

@@ -50,6 +50,7 @@ package struct MarkdownArticle {
 
     let story: String
     let hasTitle: Bool
+    let hasReviewedCaptions: Bool
     private(set) var figures: [Figure] = []
     private(set) var blocks: [Block] = []
     /// The lines of the captions whose inspector is about something that doesn't exist.
@@ -66,6 +67,7 @@ package struct MarkdownArticle {
         self.options = options
         story = FigureStamp.story(of: script)
         hasTitle = script.title?.allSatisfy(\.isWhitespace) == false
+        hasReviewedCaptions = script.hasReviewedCaptions
         l10n = Localizer(of: script.history.world, catalog: script.catalog)
         captions = Self.captions(of: script.pages)
         if let title = script.title { add("# " + MarkdownText.paragraph(title)) }
@@ -143,7 +145,9 @@ package struct MarkdownArticle {
             add("### " + MarkdownText.paragraph(headline), on: first)
         }
         let texts: [String] =
-            page.captions.isEmpty ? script.sentences(of: page, l10n) : own.map(\.caption)
+            page.captions.isEmpty
+            ? script.sentences(of: page, l10n)
+            : page.captions.compactMap { l10n.catalog.shown($0).removableText }
         for (text, caption) in zip(texts, own) { add(MarkdownText.paragraph(text), on: caption) }
         if page.view?.inspected != nil, !screen.isInspectorOfPageOpen {
             linesWithoutInspector += page.captions.suffix(1).map(\.line)

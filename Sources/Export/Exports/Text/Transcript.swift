@@ -17,7 +17,7 @@ package enum Transcript {
         if rules != .default { writer.line("rules", rules.rawValue) }
         while let stop = playhead.next() {
             switch stop {
-            case .item(let item): writer.item(item.narration, history)
+            case .item(let item): writer.item(writer.l10n.catalog.shown(item), history)
             case .input(let input): writer.line("command", input.readable(writer.l10n))
             case .jump: writer.line("branch", "\(history.branch.name), step \(history.stepCount)")
             case .page, .switchBranch, .skip: break
@@ -52,7 +52,9 @@ package enum Transcript {
         }
         while let stop = playhead.next() {
             switch stop {
-            case .item(let item): add("told", item.narration.name, item.narration.description)
+            case .item(let item):
+                let label: String = item.isUnchecked ? "unchecked " : ""
+                add("told", item.narration.name, label + item.narration.description)
             case .input(let input): add("done", input.name, input.line)
             case .jump:
                 let name = playhead.history.branch.name

@@ -17,7 +17,7 @@ package enum Action: String, Hashable, Sendable, CaseIterable {
     case command, search, searchNext, searchPrevious, help, why, whyNot, back, suspend, quit, theme
     case picture, hints, mouse, lessons, tour, rebuild
     case source, breakpoint, editor
-    case whatIf, remove, edit, insert
+    case whatIf, remove, edit, insert, moveEarlier, moveLater
 }
 
 /// One row of the table behind the keys, hints, help screen and README. The action's texts are in
@@ -112,6 +112,8 @@ extension Action {
         row(.remove, [.character("-"), .delete], .travel),
         row(.edit, [.character(";")], .travel),
         row(.insert, [.character("*"), .insert], .travel),
+        row(.moveEarlier, [.character("(")], .travel),
+        row(.moveLater, [.character(")")], .travel),
     ]
 
     private static let clusterRows = [

@@ -12,6 +12,8 @@ package struct BranchEdit: Sendable {
     package var notes: [String] = []
     /// The number of the request that the inserted action has made, if it proposes a command.
     package var request: Int?
+    /// Where the action has gone, if it was only moved.
+    package var shift: ActionShift?
 
     package init(old: ParsedLine? = nil, new: ParsedLine? = nil, count: Int = 1) {
         self.old = old

@@ -81,7 +81,7 @@ extension EditedReplay {
     private func differs(at arrival: Arrival) -> Bool {
         guard let before = arrival.before else { return false }
         switch arrival.cue {
-        case .end: return false
+        case .end, .movedAction: return false
         case .narration(let item):
             let hasOtherLeaders: Bool = before.leaders.map(\.id) != world.leaders.map(\.id)
             return item.narration.isCaption && (arrival.missed != nil || hasOtherLeaders)

@@ -12,6 +12,8 @@ struct CaptionReview {
     private(set) var changes: [(old: Narrated, new: Narrated)] = []
     /// At which caption a revision first tells another story, and how; nil if it never does.
     private(set) var firstChange: String?
+    /// The `order` of each caption at which a revision tells another story.
+    private var changedStories: Set<Int> = []
 
     /// Reviews the captions that a replay has copied to the model's current branch.
     init(of model: Model, after replay: EditedReplay) {
@@ -45,6 +47,7 @@ struct CaptionReview {
                 if new != caption { changes.append((caption, new)) }
             }
         }
+        labelQuestions(before: versions[0], among: model.runner.narration)
     }
 
     private mutating func isDoubtful(
@@ -59,9 +62,11 @@ struct CaptionReview {
             let number: Int = captions.prefix { $0.order != caption.order }.count + 1
             firstChange =
                 firstChange ?? l10n.say("revision.changes", ["number": number, "change": change])
+            changedStories.insert(caption.order)
             return true
         }
-        let text: String = caption.narration.removableText ?? ""
+        var text: String = caption.narration.removableText ?? ""
+        if case .ask(_, let answer) = caption.narration { text += " " + answer }
         if let (key, value) = replay.intent.edit.old?.proposedPut,
             replay.intent.edit.old != replay.intent.edit.new,
             ["\(key)=\(value)", "\(key) \(value)"].contains(where: text.containsSubstring)
@@ -69,8 +74,29 @@ struct CaptionReview {
             return true
         }
         let fork = Place(branch: model.history.current, moves: model.history.branch.forkMoves)
-        return story.movesNumber(
-            in: text, keeping: model.history.world(at: fork)?.highestIndex ?? 0)
+        let numbers = CaptionNumbers(
+            old: story.old, new: story.new, kept: model.history.world(at: fork) ?? story.old,
+            l10n: l10n)
+        return numbers.haveChanged(in: text)
+    }
+
+    /// An answer tells what happens next, so a question is as doubtful as the page after it. That
+    /// goes for a question before the edit too.
+    private mutating func labelQuestions(before pages: [ScriptPage], among narration: [Narrated]) {
+        let captioned: [ScriptPage] = pages.filter { !$0.captions.isEmpty }
+        for (page, next) in zip(captioned, captioned.dropFirst()) {
+            guard page.question != nil,
+                next.captions.contains(where: { changedStories.contains($0.order) }),
+                let question = narration.first(where: { $0.order == page.captions.last?.order })
+            else { continue }
+            var labeled: Narrated = question
+            labeled.isUnchecked = true
+            if let index = changes.firstIndex(where: { $0.old.order == question.order }) {
+                changes[index].new.isUnchecked = true
+            } else if !question.isUnchecked {
+                changes.append((question, labeled))
+            }
+        }
     }
 
     /// - Parameter versions: the pages of the caption's branch, and then each ancestor's pages.
@@ -90,7 +116,7 @@ struct CaptionReview {
 }
 
 extension Model {
-    fileprivate mutating func go(to page: ScriptPage) {
+    mutating func go(to page: ScriptPage) {
         leavePage()
         travel(to: page.moment)
         synchronize()

@@ -60,6 +60,8 @@ extension Model {
         case .whatIf: listEntries()
         case .remove: if let entry = selectedEntry { change(entry, to: nil) }
         case .edit, .insert: askForChange(of: action == .edit ? entryToEdit : nil)
+        case .moveEarlier: if let entry = selectedEntry { move(entry, .earlier) }
+        case .moveLater: if let entry = selectedEntry { move(entry, .later) }
 
         case .propose:
             if let node = proposalTarget { open(Prompt(.propose(node), suggestion: nextProposal)) }

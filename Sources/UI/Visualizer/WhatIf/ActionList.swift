@@ -10,7 +10,9 @@ struct ActionList: Mode {
 
     /// The actions that change the selected entry; empty if there is none.
     static func edits(in model: Model) -> [Action] {
-        model.selectedEntry == nil ? [] : [.remove, .edit, .insert]
+        guard let entry = model.selectedEntry else { return [] }
+        return [.remove, .edit, .insert]
+            + (entry.narrated == nil ? [.moveEarlier, .moveLater] : [])
     }
 
     func handle(action: Action, in model: Model) -> [Effect]? {

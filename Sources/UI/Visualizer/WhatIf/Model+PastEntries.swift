@@ -49,7 +49,7 @@ extension Model {
             return "\(question) answer \(answer)"
         }
         return entry.narrated?.narration.removableText
-            ?? l10n.withDisplayNames(
+            ?? l10n.nodeNames.displaying(
                 history.action(atMove: entry.move)?.given.briefDescription ?? "")
     }
 
@@ -62,15 +62,12 @@ extension Model {
         }
         let more: Int = entry.moves.count - 1
         if more > 0 { return l10n.say("whatIf.burst", count: more, ["first": text]) }
-        return entry.narrated?.isUnchecked == true
-            ? l10n.say("whatIf.unchecked", ["text": text]) : text
+        return entry.narrated?.isUnchecked == true ? l10n.catalog.labelingUnchecked(text) : text
     }
 
-    /// Marks the captions that were written for another branch. `export` warns of them instead.
+    /// Marks the captions that were written for another run.
     func markingUnchecked(_ pieces: [CaptionView.Piece]) -> [CaptionView.Piece] {
-        guard chrome.showsSession, runner.narration.contains(where: \.isUnchecked) else {
-            return pieces
-        }
+        guard runner.narration.contains(where: \.isUnchecked) else { return pieces }
         let passed = runner.narrationHere.filter {
             $0.narration.isCaption && $0.place.moves <= history.moves
         }
@@ -80,7 +77,7 @@ extension Model {
                     CaptionView.Piece(.aside, $0.narration.removableText ?? "").text)
             }
             guard item?.isUnchecked == true else { return piece }
-            return CaptionView.Piece(piece.kind, l10n.say("whatIf.unchecked", ["text": piece.text]))
+            return CaptionView.Piece(piece.kind, l10n.catalog.labelingUnchecked(piece.text))
         }
     }
 

@@ -21,6 +21,13 @@ extension Model {
         open(ActionList())
     }
 
+    /// Keeps a moved action selected, so that the next key can move it further.
+    private mutating func listEntries(selectingActionAfter move: Int) {
+        listEntries()
+        let moved: PastEntry? = allEntries().first { $0.narrated == nil && $0.move > move }
+        if let moved { select(moved) }
+    }
+
     mutating func select(_ entry: PastEntry) {
         let rows = visibleRows
         let next = rows.partitioningIndex { moves(ofRow: $0).lowerBound > entry.move }
@@ -67,7 +74,7 @@ extension Model {
         pause()
         do throws(Notice) {
             if let item = entry?.narrated { return try reword(item, as: text) }
-            try startWhatIf(entry, text.map { l10n.withNodeIDs($0.trimmed) })
+            try startWhatIf(entry, text.map { l10n.nodeNames.resolving($0.trimmed) })
         } catch {
             showNotice(error)
             if let text { open(Prompt(.edit(entry), text: text)) }
@@ -104,9 +111,26 @@ extension Model {
         let end = entry.map { line == nil ? $0.moves.upperBound + 1 : first + 1 } ?? first
         // The copy continues the recording, so no line may be waiting in both.
         recording.keep(player.takeRecord(isFinal: false))
-        var whatIf = try EditedReplay(
+        let whatIf = try EditedReplay(
             replacing: first..<end, with: new, at: isAtCursor ? world.now : old?.time, in: runner,
             commands)
+        start(whatIf)
+    }
+
+    /// Moves an action by one event, and replays the rest.
+    mutating func move(_ entry: PastEntry, _ direction: ActionShift.Direction) {
+        pause()
+        do throws(Notice) {
+            let shift = try ActionShift(ofActionAt: entry.move, direction, in: history, commands)
+            recording.keep(player.takeRecord(isFinal: false))
+            start(try EditedReplay(moving: entry.moves, by: shift, in: runner, commands))
+        } catch {
+            showNotice(error)
+        }
+    }
+
+    private mutating func start(_ edit: EditedReplay) {
+        var whatIf: EditedReplay = edit
         whatIf.purpose = isOwnWalkthrough ? .revision : .experiment
         searches.start(whatIf)
         advanceSearch()
@@ -148,6 +172,7 @@ extension Model {
         updateForecast()
         clearNotice()
         if isRevision {
+            if let shift = edit.shift { listEntries(selectingActionAfter: shift.moves) }
             return showNotice(ofRevision: edit, review.firstChange, unchecked: unchecked)
         }
         apply(
@@ -155,9 +180,16 @@ extension Model {
                 history.current, original.place.branch, madeBy: edit, in: self))
     }
 
+    private func describe(_ shift: ActionShift) -> String {
+        let event: String = EventNarrator(l10n).sentence(shift.event)
+        return l10n.say(
+            shift.direction == .earlier ? "whatIf.movedBefore" : "whatIf.movedAfter",
+            ["event": event])
+    }
+
     private mutating func showNotice(ofRevision edit: BranchEdit, _ change: String?, unchecked: Int)
     {
-        var parts: [String] = change.map { [$0] } ?? []
+        var parts: [String] = [edit.shift.map(describe), change].compactMap(\.self)
         if let request = edit.request.flatMap(world.requests.record),
             world.entry(of: request) == nil
         {

@@ -96,6 +96,8 @@ package struct OutcomeFormatter: Localizing {
         let new = edit.new.map(noun) ?? ""
         let changed: String =
             switch (edit.old, edit.new) {
+            case _ where edit.shift?.direction == .earlier: say("whatIf.withEarlier", ["old": old])
+            case _ where edit.shift?.direction == .later: say("whatIf.withLater", ["old": old])
             case (_, nil): say("whatIf.without", ["old": old])
             case (nil, _): say("whatIf.with", ["new": new])
             default: say("whatIf.with", ["new": say("whatIf.instead", ["new": new, "old": old])])
