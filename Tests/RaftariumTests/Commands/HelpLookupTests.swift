@@ -118,15 +118,18 @@ struct HelpLookupTests {
         let moves = Set(Action.allCases.filter(\.onlyMoves).map { "[\($0.configName)]" })
         let required = index.entries.filter { [.key, .command, .option, .page].contains($0.kind) }
             .filter { $0.kind != .command || $0.id.hasPrefix(":") }.map(\.id)
-        #expect(Set(required).subtracting(worded).subtracting(moves) == ["help"])
+        let unworded: Set<String> = Set(required).subtracting(worded).subtracting(moves)
+        #expect(unworded == ["help"])
         let names = HelpText.wordings.map(\.name)
         #expect(Set(names).count == names.count)
         let classes = Set(names.filter { $0.allSatisfy(\.isUppercase) })
-        #expect(Set(names).subtracting(classes).subtracting(index.entries.map(\.id)) == [])
+        let known: Set<String> = classes.union(index.entries.map(\.id))
+        #expect(Set(names).subtracting(known) == [])
         let used = HelpText.wordings.flatMap(\.patterns)
             .flatMap { $0.split { $0 == " " || $0 == "|" } }
             .filter { $0.contains(where: \.isUppercase) }
-        #expect(Set(used.map(String.init)).subtracting(classes) == [])
+        let undefined: Set<String> = Set(used.map { String($0) }).subtracting(classes)
+        #expect(undefined == [])
     }
 
     @Test("every option has an example, and every example runs")

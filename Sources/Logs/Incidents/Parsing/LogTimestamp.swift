@@ -103,7 +103,10 @@ struct LogTimestamp {
         guard digits.count == 4, let value = Int(String(decoding: digits, as: UTF8.self)) else {
             return
         }
-        utcOffset = Double(value / 100 * 3600 + value % 100 * 60) * (sign == 0x2D ? -1 : 1)
+        let hours: Int = value / 100
+        let minutes: Int = value % 100
+        let seconds: Int = hours * 3600 + minutes * 60
+        utcOffset = Double(sign == 0x2D ? -seconds : seconds)
         time -= utcOffset
     }
 

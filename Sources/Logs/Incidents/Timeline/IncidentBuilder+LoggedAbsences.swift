@@ -175,19 +175,21 @@ extension IncidentBuilder {
             id: record.writer, kind: record.kind == .writesSlowly ? .waitedForDisk : .stoodStill,
             start: record.time - seconds, end: record.time, record: record, back: record)
         // A re-elected leader measures the delay from its last heartbeat of the earlier term.
+        let afterStart: Double = stall.start + 0.3
         if record.kind == .sendsLate,
-            recordsLogged(by: record.writer, stall.start + 0.3, record.time).contains(where: {
-                $0.kind == .leader && $0.time - $0.slack > stall.start + 0.3
+            recordsLogged(by: record.writer, afterStart, record.time).contains(where: {
+                $0.kind == .leader && $0.time - $0.slack > afterStart
             })
         {
             return
         }
         if let last = stalls.last, last.end > stall.start + 0.2 {
             stalls.removeLast()
-            let weights = [last, stall].map {
-                ($0.end - $0.start) * ($0.kind == .waitedForDisk ? 2 : 1)
+            func weight(_ absence: MemberAbsence) -> Double {
+                let length: Double = absence.end - absence.start
+                return absence.kind == .waitedForDisk ? 2 * length : length
             }
-            let other = weights[0] + 0.01 >= weights[1] ? stall : last
+            let other: MemberAbsence = weight(last) + 0.01 >= weight(stall) ? stall : last
             if other.record === record { stall = last }
             if other.kind != stall.kind { stall.clues = [other.record] }
         }

@@ -49,8 +49,10 @@ extension TraceChecker {
             let theirs = leader.log, match > theirs.base, match > log.base,
             let own = log.term(at: match), own != theirs.term(at: match) ?? reply.term
         else { return }
-        let appends = servers[server].openRequests.map(\.message).filter {
-            $0.kind == .append && $0.from == reply.to && $0.term == reply.term && $0.endIndex != nil
+        let requests: [ObservedMessage] = servers[server].openRequests.map(\.message)
+        let appends: [ObservedMessage] = requests.filter { request in
+            let isFromLeader: Bool = request.from == reply.to && request.term == reply.term
+            return isFromLeader && request.kind == .append && request.endIndex != nil
         }
         guard let end = appends.compactMap(\.endIndex).max() else { return }
         if end < match {

@@ -109,6 +109,6 @@ package struct LineShapes: Sendable {
         }
         let next = pieces[end + 1].lowercased()
         let rest = next.firstRange(of: word).map { next[..<$0.upperBound].count } ?? 0
-        return kind.rawValue + "=" + prefix + pieces[end + 1].prefix(rest)
+        return "\(kind.rawValue)=\(prefix)\(pieces[end + 1].prefix(rest))"
     }
 }

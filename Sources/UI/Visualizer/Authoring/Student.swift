@@ -124,13 +124,18 @@ struct Student {
             return [[.key(key(of: .partition))] + first + [.enter]] + typed
         }
         let selections: [[Press]] = [[]] + digits(in: lines[0][...]).prefix(1).map { [.key($0)] }
-        return selections.flatMap { selection in
+        var ways: [[Press]] = []
+        for selection in selections {
             let selected: Model = pressing(selection)
-            return Self.keyedActions.filter { $0.command(in: selected)?.name == command.name }.map {
-                selection + [.key(key(of: $0))] + ($0 == .propose ? [.enter] : [])
-                    + (selection.isEmpty ? [] : [.escape])
+            for keyed in Self.keyedActions where keyed.command(in: selected)?.name == command.name {
+                var presses: [Press] = selection
+                presses.append(.key(key(of: keyed)))
+                if keyed == .propose { presses.append(.enter) }
+                if !selection.isEmpty { presses.append(.escape) }
+                ways.append(presses)
             }
-        } + typed
+        }
+        return ways + typed
     }
 
     /// The keys that select the nodes which a line names.

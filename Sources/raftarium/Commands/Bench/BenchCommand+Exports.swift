@@ -105,9 +105,11 @@ extension BenchCommand {
             throw reportError(
                 say("cli.bench.exportFailed", ["arguments": arguments.joined(separator: " ")]))
         }
-        let seconds = [usage.ru_utime, usage.ru_stime].map {
-            Double($0.tv_sec) + Double($0.tv_usec) / 1e6
+        func seconds(_ time: timeval) -> Double {
+            let fraction: Double = Double(time.tv_usec) / 1e6
+            return Double(time.tv_sec) + fraction
         }
-        return (seconds[0] + seconds[1], ProcessMemory.peak(usage), Int(info.st_size))
+        let total: Double = seconds(usage.ru_utime) + seconds(usage.ru_stime)
+        return (total, ProcessMemory.peak(usage), Int(info.st_size))
     }
 }

@@ -121,8 +121,10 @@ package struct HelpReply: Sendable {
         let related = Array(others.dropFirst(2).filter { $0.kind == .answer }.prefix(3))
         var parts = primary.map { part($0, index) }
         let shown = Set(primary.flatMap(\.places).map(\.lesson))
-        let lessons = near.map(\.entry).filter { $0.kind == .lesson && !shown.contains($0.name) }
-            .flatMap(\.places).prefix(4).map { row($0, index) }
+        let otherLessons: [HelpEntry] = near.map(\.entry).filter {
+            $0.kind == .lesson && !shown.contains($0.name)
+        }
+        let lessons = otherLessons.flatMap(\.places).prefix(4).map { row($0, index) }
         let program = near.map(\.entry).filter { !$0.kind.isProse && $0.kind != .symbol }
             .prefix(4).map(row)
         parts += related.map { .explained($0, []) }

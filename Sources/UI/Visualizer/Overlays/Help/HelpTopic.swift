@@ -43,12 +43,16 @@ package struct HelpTopicFormatter: Localizing {
 
     /// The differences as help text: a heading for each point, with each side's text below it.
     var differences: [String] {
-        [say("help.aboutTinyKV"), ""]
-            + ImplementationDifference.allCases.flatMap { point in
-                let sides = sides(of: point).map { "  " + $0 }
-                let switches = point.switches.map { "  \(ruleSets(of: $0)): \(text(of: $0))" }
-                return ["\(subject(of: point)):"] + sides + switches + [""]
+        var lines: [String] = [say("help.aboutTinyKV"), ""]
+        for point in ImplementationDifference.allCases {
+            lines.append("\(subject(of: point)):")
+            for side in sides(of: point) { lines.append("  \(side)") }
+            for rule in point.switches {
+                lines.append("  \(ruleSets(of: rule)): \(text(of: rule))")
             }
+            lines.append("")
+        }
+        return lines
     }
 
     /// What each side does on a point, after the side's name.
@@ -91,16 +95,18 @@ package struct HelpTopicFormatter: Localizing {
     }
 
     var keys: [String] {
-        ActionRow.Group.allCases.flatMap { group in
-            ["\(ActionFormatter(l10n).name(group)):"]
-                + Action.table.filter {
-                    $0.group == group && !l10n.keyMap.bindings(to: $0.action).isEmpty
-                }.map { row in
-                    let names = l10n.keyMap.bindings(to: row.action).map(\.name)
-                    let help = ActionFormatter(l10n).help(row.action)
-                    return "\(names.joined(separator: " ")): \(help)"
-                } + [""]
+        let formatter = ActionFormatter(l10n)
+        var lines: [String] = []
+        for group in ActionRow.Group.allCases {
+            lines.append("\(formatter.name(group)):")
+            for row in Action.table where row.group == group {
+                let names: [String] = l10n.keyMap.bindings(to: row.action).map(\.name)
+                guard !names.isEmpty else { continue }
+                lines.append("\(names.joined(separator: " ")): \(formatter.help(row.action))")
+            }
+            lines.append("")
         }
+        return lines
     }
 
     /// All symbols. Those of the table and the timeline are worded as `?` explains them.
