@@ -60,6 +60,6 @@ struct FileListTests {
             };
 
             """
-        try expectSnapshot(wanted, at: "\(content)/EmbeddedFiles/\(name).c")
+        try expectSnapshot(wanted, at: "\(content)/EmbeddedData/\(name).c")
     }
 }

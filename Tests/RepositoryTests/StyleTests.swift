@@ -79,7 +79,7 @@ struct StyleTests {
             let whole = "\(folder)/\(path)".trimmingPrefix(/Sources.(Content.)?/)
             let file = path.split(separator: "/").last ?? ""
             let name = file.split(separator: ".").first ?? ""
-            #expect(embedded.contains("/\(whole)\""), "\(path) is not in EmbeddedFiles")
+            #expect(embedded.contains("/\(whole)\""), "\(path) is not in EmbeddedData")
             #expect(
                 listed.contains("\"\(name)\"") || listed.contains("\(file)\""),
                 "\(path) is not in \(list)")
@@ -88,7 +88,7 @@ struct StyleTests {
 
     /// The source text of the lists of embedded files.
     private static func embedded() throws -> String {
-        let folder = "Sources/Content/EmbeddedFiles"
+        let folder = "Sources/Content/EmbeddedData"
         return try Repository.fileNames(in: folder, suffix: ".c")
             .map { try Repository.text("\(folder)/\($0)") }.joined()
     }

@@ -9,7 +9,7 @@ import (
 	"testing"
 )
 
-const listPath = "../../Content/EmbeddedFiles/Adapters.c"
+const listPath = "../../Content/EmbeddedData/Adapters.c"
 
 const listFormat = `#include "Lists.h"
 

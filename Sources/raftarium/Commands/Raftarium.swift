@@ -2,7 +2,9 @@ import ArgumentParser
 import Localization
 import Platform
 
-@main
+/// Runs the command line.
+package func runProgram() { Raftarium.main() }
+
 struct Raftarium: ParsableCommand {
     static let version = RecordingText.writer
     /// The release date of this version, shown in the man page.

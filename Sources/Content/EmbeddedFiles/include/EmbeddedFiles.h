@@ -1,8 +1,7 @@
 #ifndef EMBEDDED_FILES_H
 #define EMBEDDED_FILES_H
 
-// Files that are embedded in the binary with #embed. Changing one recompiles a short C file instead
-// of a Swift module.
+// Reads the files that the target EmbeddedData embeds in the binary.
 
 /// The text of an embedded file, such as `Themes/mono.toml`, in static memory. An unknown path is a
 /// programming error and aborts.
