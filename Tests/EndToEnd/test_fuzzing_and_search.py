@@ -70,6 +70,7 @@ def test_random_runs_violate_no_invariant(program, seeds):
 def test_a_seed_gives_the_same_run_in_two_processes(program):
     first, second = (program.output("fuzz", "--seeds", "7..7", "--print") for _ in range(2))
     assert first == second
+    assert first.startswith("raftarium 2\n") and " engine=" in first
 
 
 # `InjectedBugTests` checks one known seed for each bug.

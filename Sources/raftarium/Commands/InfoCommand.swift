@@ -7,10 +7,10 @@ import TerminalUI
 struct InfoCommand: ParsableCommand {
     static let configuration = CommandConfiguration(named: "info")
 
-    @OptionGroup var appearance: AppearanceOptions
+    @OptionGroup var display: DisplayOptions
 
     func run() throws {
-        let appearance = try ResolvedAppearance(appearance, opensScreen: false)
+        let appearance = try ResolvedAppearance(display, opensScreen: false)
         let build = say(Raftarium.isOptimized ? "cli.info.optimised" : "cli.info.notOptimised")
         let paths = [
             (say("cli.info.configuration"), path(appearance.folder.file)),

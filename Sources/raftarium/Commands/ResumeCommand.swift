@@ -26,11 +26,11 @@ struct ResumeCommand: ParsableCommand {
                 || TextFile.isRegular(page.source),
             var lesson = try? WatchCommand.parse(page.arguments)
         else { return try resumeRecording(file, in: folder) }
-        let wasInHall: Bool = lesson.appearance.hall
-        let picture: PictureKind? = appearance.picture ?? lesson.appearance.picture
+        let wasInHall: Bool = lesson.appearance.display.hall
+        let picture: PictureKind? = appearance.display.picture ?? lesson.appearance.display.picture
         lesson.appearance = appearance
-        lesson.appearance.picture = picture
-        if wasInHall, appearance.layout == nil { lesson.appearance.hall = true }
+        lesson.appearance.display.picture = picture
+        if wasInHall, appearance.display.layout == nil { lesson.appearance.display.hall = true }
         try lesson.run(
             resumingWith: appearance.screenLanguage.say(
                 folder.latestOwnRecording() == nil ? "cli.resume.atPage" : "cli.resume.atPageOrLast"
@@ -111,7 +111,7 @@ struct ResumeCommand: ParsableCommand {
         var model = Model(runner: runner, otherwise: ClusterSetup())
         appearance.setLanguage(of: &model)
         model.offerLibrary()
-        if appearance.picture == nil { model.continueWithLastPicture() }
+        if appearance.display.picture == nil { model.continueWithLastPicture() }
         return model
     }
 }

@@ -9,16 +9,9 @@ import RaftSim
 import TerminalUI
 import Visualizer
 
-/// How the screen looks, for every subcommand that opens it.
-struct AppearanceOptions: ParsableArguments, ValidatedCommand {
-    @Option(help: .say("cli.look.theme"), completion: ArgumentCompletions.themes)
-    var theme: String?
-
-    @Option(help: .say("cli.look.color"), completion: ArgumentCompletions.colors)
-    var color = "auto"
-
-    @Flag(help: .say("cli.look.ascii"))
-    var ascii = false
+/// How the screen looks and what it keeps, for every subcommand that opens it.
+struct AppearanceOptions: ParsableArguments {
+    @OptionGroup var display: DisplayOptions
 
     @Flag(name: .customLong("no-alt-screen"), help: .say("cli.look.noAltScreen"))
     var staysOnScreen = false
@@ -26,43 +19,14 @@ struct AppearanceOptions: ParsableArguments, ValidatedCommand {
     @Flag(help: .say("cli.look.noRecord"))
     var noRecord = false
 
-    @Option(help: .say("cli.look.layout"))
-    var layout: Arrangement?
-
-    @Flag(help: .say("cli.look.hall"))
-    var hall = false
-
-    @Option(help: .say("cli.look.picture"))
-    var picture: PictureKind?
-
-    @OptionGroup var linear: LinearOptions
-
-    @OptionGroup var language: LanguageOptions
-
-    @Option(help: ArgumentHelp(say("cli.look.config"), valueName: "file"))
-    var config: String?
-
     @Flag(help: .say("cli.look.stats"))
     var stats = false
 
-    @Flag(help: .say("cli.look.printConfig"))
-    var printConfig = false
-
-    @Flag(help: .say("cli.look.writeConfig"))
-    var writeConfig = false
-
-    func validateOptions() throws {
-        if printConfig { throw CleanExit.message(Config.commented) }
-        if writeConfig {
-            let file = try ConfigFolder(flag: config).writeDefaults()
-            throw CleanExit.message(say("cli.look.configWritten", ["file": file.path]))
-        }
-        try reject(say("cli.look.badColor"), if: color != "auto" && ColorDepth(name: color) == nil)
-    }
+    var linear: LinearOptions { display.linear }
 
     /// The rule set that the configuration chooses for new sessions.
     func configuredRules() throws -> RuleSet? {
-        try ResolvedAppearance.read(ConfigFolder(flag: config)).0.rules
+        try ResolvedAppearance.read(ConfigFolder(flag: display.config)).0.rules
     }
 
     /// The defaults of a new cluster. Piped commands are a script, whose course must not change.

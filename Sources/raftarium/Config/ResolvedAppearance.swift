@@ -9,8 +9,8 @@ struct ResolvedAppearance {
     let folder: ConfigFolder
     let config: Config
     /// Whether the last frame stays on the screen above the shell's prompt.
-    let staysOnScreen: Bool
-    let keepsRecordings: Bool
+    private(set) var staysOnScreen = false
+    private(set) var keepsRecordings = true
     let library: ThemeLibrary
     let environment: [String: String]
     /// Why the terminal was not queried; nil if it was.
@@ -20,11 +20,16 @@ struct ResolvedAppearance {
     /// The problems found in the configuration and the themes, each with its location.
     let problems: [String]
 
-    /// - Throws: if a flag names a file or a theme that does not exist.
-    init(_ options: AppearanceOptions, opensScreen: Bool = true) throws {
-        environment = ProcessInfo.processInfo.environment
+    /// The appearance of a screen that is about to open.
+    init(_ options: AppearanceOptions) throws {
+        try self.init(options.display, opensScreen: true)
         staysOnScreen = options.staysOnScreen
         keepsRecordings = !options.noRecord
+    }
+
+    /// - Throws: if a flag names a file or a theme that does not exist.
+    init(_ options: DisplayOptions, opensScreen: Bool) throws {
+        environment = ProcessInfo.processInfo.environment
         folder = ConfigFolder(flag: options.config, environment: environment)
         var problems: [String] = []
         (config, problems) = try ResolvedAppearance.read(folder)
@@ -54,7 +59,7 @@ struct ResolvedAppearance {
     enum QuerySkipReason { case noTerminal, linear, config, dumb }
 
     private static func reasonNotToAsk(
-        _ options: AppearanceOptions, _ config: Config, _ environment: [String: String]
+        _ options: DisplayOptions, _ config: Config, _ environment: [String: String]
     ) -> QuerySkipReason? {
         guard isatty(STDIN_FILENO) == 1, isatty(STDOUT_FILENO) == 1 else { return .noTerminal }
         if options.linear.isOn { return .linear }

@@ -100,12 +100,12 @@ struct AppearancePlanTests {
     @Test("picture precedence: --picture, configuration, rows")
     func picture() throws {
         let config: Config = Config.read("picture = \"ring\"", file: "config.toml").0
-        let option = try AppearanceOptions.parse(["--picture", "rows"])
+        let option = try DisplayOptions.parse(["--picture", "rows"])
         let set = plan { ($0.config, $0.flags.picture) = (config, option.picture) }
         #expect(set.picture.value == .rows && set.picture.reason == "--picture")
         #expect(plan { $0.config = config }.picture.value == .ring)
         #expect(plan { _ in }.picture.value == .rows)
-        #expect(throws: (any Error).self) { try AppearanceOptions.parse(["--picture", "disc"]) }
+        #expect(throws: (any Error).self) { try DisplayOptions.parse(["--picture", "disc"]) }
     }
 
     @Test("by default, the theme follows the background and the mouse is on")

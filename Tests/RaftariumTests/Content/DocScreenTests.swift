@@ -55,7 +55,7 @@ struct DocScreenTests {
         var model = try command.makeModel()
         model.handle(.resize(screen.size))
         model.preferences.hasTints = true
-        model.pin(command.appearance.hall ? .hall : .rows)
+        model.pin(command.appearance.display.hall ? .hall : .rows)
         if let page = command.from { #expect(model.begin(at: page) == nil) }
         model.pause()
         for key in screen.keys {

@@ -42,9 +42,9 @@ package struct FuzzOutcome: Sendable {
 }
 
 extension FuzzOutcome {
-    /// The run as a script for `raftarium run`. It names its engine, so the first format will do.
+    /// The run as a script for `raftarium run`.
     package var script: String {
-        var lines = ["raftarium 1", "cluster \(ClusterPlan(setup))"]
+        var lines = ["\(Command.header)", "cluster \(ClusterPlan(setup))"]
         var options = setup.options
         for planned in plan {
             let command = Command(planned.input, after: options)

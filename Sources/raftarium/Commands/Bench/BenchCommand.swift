@@ -83,12 +83,12 @@ struct BenchCommand: ParsableCommand, ValidatedCommand {
         report.bareStepsPerSecond = bare
         show(
             say("cli.bench.bare", ["rate": Int(bare)]), 1 / bare,
-            earlier?.bareStepsPerSecond.map { 1 / $0 })
+            earlier.map { 1 / $0.bareStepsPerSecond })
         let states = measureStates()
         report.statesPerSecond = states
         show(
             say("cli.bench.states", ["rate": Int(states)]), 1 / states,
-            earlier?.statesPerSecond.map { 1 / $0 })
+            earlier.map { 1 / $0.statesPerSecond })
         let stepResults = try measureSteps(isBare: false)
         report.steps = stepResults
         show(stepResults.line, 1 / stepResults.median, earlier.map { 1 / $0.steps.median })

@@ -7,10 +7,9 @@ struct BenchReport: Codable {
     var commitsWithFacts: [CommitResults] = []
     var rounds: [RoundResults] = []
     var steps = StepResults(stepsPerSecond: [], median: 0, eventsPerStep: 0)
-    /// Rates of steps without facts and checks, and of explored states. A stored result may lack
-    /// them.
-    var bareStepsPerSecond: Double?
-    var statesPerSecond: Double?
+    /// Rates of steps without facts and checks, and of explored states.
+    var bareStepsPerSecond = 0.0
+    var statesPerSecond = 0.0
     var catchUp: CatchUpResults
     var travel: [TimeTravelResults] = []
     /// The matching measurements from the earlier result that this one was compared with.
