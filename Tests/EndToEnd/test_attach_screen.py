@@ -54,7 +54,7 @@ def test_keys_drive_the_code_and_the_recording_works_without_it(program, folder)
         program.output("verify", recording)
         program.output("export", recording, "--html", folder / "page.html")
         page = (folder / "page.html").read_text()
-        assert "starting an election in term 1" in page and "n2 crashes" in page
+        assert "starting an election in term 1" not in page and "n2 crashes" in page
         pane.run(quoted(program, recording, "--end"))
         pane.until("what-if-1.*Python Raft")
 

@@ -1,7 +1,9 @@
-"""An output replaces an earlier export, and moves any other file aside."""
+"""An output replaces an export that nobody has changed, and moves any other file aside."""
 
 import os
+import struct
 import subprocess
+import zlib
 from pathlib import Path
 
 import pytest
@@ -27,7 +29,11 @@ IMAGES = {"a.png": "png", "a.gif": "film", "a.mp4": "film"}
 
 
 def export(program: Program, option: str, file: Path, caption: str = "One.") -> Result:
-    arguments = [f"--{option}", file, "--size", "60x20", "--fps", 1]
+    arguments = [f"--{option}", file]
+    if option in ("svg", "png", "film", "cast", "frame"):
+        arguments += ["--size", "60x20"]
+    if option in ("film", "cast"):
+        arguments += ["--fps", 1]
     result = program.run("export", "-", *arguments, input=SCRIPT.format(caption))
     assert result.code == 0, result
     return result
@@ -47,12 +53,17 @@ def assert_moved_once(program: Program, option: str, file: Path) -> None:
     assert file.read_bytes() not in (own, first)
 
 
+def assert_edit_is_kept(program: Program, option: str, file: Path) -> None:
+    edited = file.read_bytes() + b"Mine\n"
+    export(program, option, write(file, edited))
+    assert Path(f"{file}.bak2").read_bytes() == edited
+
+
 @pytest.mark.parametrize("option", TEXTS)
-def test_a_users_file_is_moved_aside_and_an_export_is_replaced(
-    program: Program, folder: Path, option: str
-) -> None:
+def test_only_an_unedited_export_is_replaced(program: Program, folder: Path, option: str) -> None:
     name, text = TEXTS[option]
     assert_moved_once(program, option, write(folder / name, text))
+    assert_edit_is_kept(program, option, folder / name)
 
 
 @pytest.mark.parametrize("name", IMAGES)
@@ -62,16 +73,39 @@ def test_the_same_holds_for_images(program: Program, folder: Path, name: str) ->
     subprocess.run([*quiet, "-f", "lavfi", "-i", "color", "-frames", "1", folder / name], check=True)
     assert_moved_once(program, IMAGES[name], folder / name)
     subprocess.run([*quiet, "-i", folder / name, "-f", "null", "-"], check=True)
+    assert_edit_is_kept(program, IMAGES[name], folder / name)
 
 
-def test_subtitles_from_before_the_signature_are_replaced(program: Program, folder: Path) -> None:
-    file = folder / "a.vtt"
-    export(program, "vtt", file)
-    signed = file.read_text()
-    write(file, signed.replace("\nNOTE Exported by raftarium\n", ""))
-    assert file.read_text() != signed
-    export(program, "vtt", file)
-    assert names(folder) == ["a.vtt"] and file.read_text() == signed
+def test_a_note_in_a_png_is_an_edit(program: Program, folder: Path) -> None:
+    require("rsvg-convert")
+    file = folder / "a.png"
+    export(program, "png", file)
+    chunk = b"tEXtAuthor\0Me"
+    note = struct.pack(">I", len(chunk) - 4) + chunk + struct.pack(">I", zlib.crc32(chunk))
+    png, end = file.read_bytes()[:-12], file.read_bytes()[-12:]
+    export(program, "png", write(file, png + note + end))
+    assert note in (folder / "a.png.bak").read_bytes()
+
+
+def test_cutting_off_the_end_is_an_edit(program: Program, folder: Path) -> None:
+    file = folder / "a.txt"
+    export(program, "text", file)
+    start = "".join(file.read_text().splitlines(keepends=True)[:-2])
+    export(program, "text", write(file, start))
+    assert (folder / "a.txt.bak").read_text() == start
+
+
+def test_a_page_carries_its_digest_through_a_rename_and_git(program: Program, folder: Path) -> None:
+    page = export(program, "html", Path("-")).stdout
+    export(program, "html", write(folder / "a.html", page.replace("\n", "\r\n")), "Two.")
+    assert names(folder) == ["a.html"]
+
+
+def test_a_file_without_a_digest_is_replaced_only_by_itself(program: Program, folder: Path) -> None:
+    subtitles = export(program, "vtt", Path("-")).stdout
+    export(program, "vtt", write(folder / "same.vtt", subtitles))
+    export(program, "vtt", write(folder / "other.vtt", subtitles), "Two.")
+    assert names(folder) == ["other.vtt", "other.vtt.bak", "same.vtt"]
 
 
 @pytest.mark.parametrize("is_incident", [False, True])
@@ -84,6 +118,9 @@ def test_explain_moves_a_home_page_aside(program: Program, folder: Path, is_inci
         program.output("explain", *logs, "--html", page, input=LOG)
     assert names(folder) == ["index.html", "index.html.bak"]
     assert (folder / "index.html.bak").read_text() == HOME_PAGE
+    edited = page.read_text().replace("</title>", " on Monday</title>")
+    program.output("explain", *logs, "--html", write(page, edited), input=LOG)
+    assert (folder / "index.html.bak2").read_text() == edited
 
 
 def test_a_backup_takes_a_free_name(program: Program, folder: Path) -> None:

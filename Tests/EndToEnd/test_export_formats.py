@@ -4,10 +4,11 @@ import json
 import re
 import time
 import xml.dom.minidom
+from pathlib import Path
 
 import pytest
 from export_sample import MARKS, SCRIPT
-from support import Pane, PtyProcess, require, wait_for, write
+from support import Pane, Program, PtyProcess, require, wait_for, write
 
 FORMATS = ["cast", "vtt", "svg", "html", "text", "ndjson", "frame"]
 
@@ -46,6 +47,39 @@ def test_svg_is_well_formed(program, script, options):
 def test_svg_under_another_formats_name_gets_a_warning(program, script, folder, name, warns):
     result = program.run("export", script, "--svg", folder / name)
     assert result.code == 0 and ("is an SVG file" in result.stderr) == warns
+
+
+@pytest.mark.parametrize(
+    ("outputs", "option"),
+    [
+        ("--site site", "--size 80x24"),
+        ("--site site", "--fps 5"),
+        ("--site site", "--picture ring"),
+        ("--site site", "--hall"),
+        ("--html a.html", "--ascii"),
+        ("--text a.txt --vtt a.vtt", "--theme mono"),
+        ("--film a.svg", "--color 16"),
+        ("--frame a.txt", "--picture ring"),
+        ("--markdown a.md", "--no-captions"),
+        ("--svg a.svg", "--detail story"),
+        ("--svg a.svg", "--idle-limit 2s"),
+        ("--svg a.svg --ladder", "--size 80x24"),
+        ("--recording a.raft", "--speed 2x"),
+    ],
+)
+def test_an_option_that_no_output_uses_is_refused(
+    program: Program, folder: Path, monkeypatch: pytest.MonkeyPatch, outputs: str, option: str
+) -> None:
+    monkeypatch.chdir(folder)
+    result = program.run("export", "split-vote", *outputs.split(), *option.split())
+    assert result.code == 2 and option.split()[0] in result.stderr.splitlines()[0]
+    assert not list(folder.iterdir())
+
+
+def test_one_output_that_uses_an_option_is_enough(program: Program, folder: Path) -> None:
+    outputs = ("--frame", "-", "--ladder", "--svg", folder / "a.svg")
+    frame = program.output("export", "split-vote", *outputs, "--size", "60x20")
+    assert len(frame.splitlines()) == 20
 
 
 def test_ndjson_is_well_formed(exports):

@@ -19,7 +19,8 @@ say "发起选举"
 run until leader
 say "得到多数票"
 """
-SMALL = ("--size", "60x20", "--fps", "2")
+SMALL = ("--size", "60x20")
+SMALL_FILM = (*SMALL, "--fps", "2")
 
 
 @pytest.fixture(autouse=True)
@@ -90,7 +91,7 @@ def test_chinese_text_fills_its_cells(program: Program, folder: Path) -> None:
 @pytest.mark.parametrize("suffix", ["gif", "MP4"])
 def test_a_film_has_the_timing_of_its_cast(program: Program, folder: Path, suffix: str) -> None:
     film = folder / f"a.{suffix}"
-    cast = export(program, "--film", film, "--cast", "-", *SMALL).stdout
+    cast = export(program, "--film", film, "--cast", "-", *SMALL_FILM).stdout
     *times, end = [json.loads(line)[0] for line in cast.splitlines()[1:]]
     found = probe(film)
     [stream] = found["streams"]
@@ -125,7 +126,7 @@ def test_a_missing_program_is_named_before_anything_is_written(
 def test_a_failure_keeps_the_old_file(program: Program, folder: Path) -> None:
     film = write(folder / "a.gif", "GIF89a, the old film")
     path = path_with(folder, rsvg_convert="exit 0", ffmpeg="echo no encoder >&2; exit 1")
-    result = export(program, "--film", film, *SMALL, PATH=path, TMPDIR=folder)
+    result = export(program, "--film", film, *SMALL_FILM, PATH=path, TMPDIR=folder)
     assert result.code == 2 and "ffmpeg failed: no encoder" in result.stderr
     assert film.read_text().endswith("old film") and sorted(os.listdir(folder)) == ["a.gif", "bin"]
 
@@ -138,7 +139,7 @@ def test_a_film_shows_progress_and_an_interruption_leaves_nothing(
     # The first calls only list the encoders and the decoders.
     ffmpeg = 'case "$*" in *coders*) echo " V..... libx264 H.264" ;; *) sleep 60 ;; esac'
     path = path_with(folder, rsvg_convert="exit 0", ffmpeg=ffmpeg)
-    command = [program, "export", script, "--film", work / "a.mp4", *SMALL]
+    command = [program, "export", script, "--film", work / "a.mp4", *SMALL_FILM]
     with PtyProcess(command, folder, PATH=str(path), TMPDIR=str(work)) as process:
         process.until(b"% done")
         process.send("\x03")
@@ -202,7 +203,7 @@ def test_another_encoder_is_used_and_a_missing_one_is_found_early(
     def ffmpeg(encoder: str) -> str:
         return f'case "$*" in *-encoders*) echo " V {encoder}";; *) echo "$*" >&2; exit 1;; esac'
 
-    options = (*SMALL, "--film", folder / "a.mp4")
+    options = (*SMALL_FILM, "--film", folder / "a.mp4")
     path = path_with(folder, "rsvg-convert", ffmpeg=ffmpeg("libopenh264"))
     assert "-c:v libopenh264" in export(program, *options, PATH=path).stderr
     shutil.rmtree(path)
@@ -215,11 +216,11 @@ def test_an_ffmpeg_that_reads_svg_draws_the_same_video(program: Program, folder:
         pytest.skip("this ffmpeg can't read SVG")
     direct, drawn = folder / "a.mp4", folder / "b.mp4"
     path = path_with(folder, "ffmpeg", rsvg_convert="exit 1")
-    assert export(program, "--film", direct, *SMALL, PATH=path).code == 0
+    assert export(program, "--film", direct, *SMALL_FILM, PATH=path).code == 0
     shutil.rmtree(path)
     ffmpeg = f'case "$*" in *-decoders*) ;; *) exec {shutil.which("ffmpeg")} "$@" ;; esac'
     path = path_with(folder, "rsvg-convert", ffmpeg=ffmpeg)
-    assert export(program, "--film", drawn, *SMALL, PATH=path).code == 0
+    assert export(program, "--film", drawn, *SMALL_FILM, PATH=path).code == 0
     assert probe(direct) == probe(drawn)
     differences = [abs(a - b) for a, b in zip(pixels(direct), pixels(drawn))]
     assert sum(differences) < len(differences)

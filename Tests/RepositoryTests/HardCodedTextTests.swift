@@ -42,7 +42,6 @@ struct HardCodedTextTests {
         ("RaftWorld/Events/Event.swift", "", "codes of refusals that other programs compare"),
         ("RaftTrials/Fuzzing/ScriptFuzzer+Mutations.swift", "", "scripts to be mutated"),
         ("LogReports/Incidents/IncidentPage.swift", "", "tags and a style sheet"),
-        ("raftarium/IO/ExportSignature.swift", "", "how exported files begin"),
         ("raftarium/Commands/CompletionsCommand.swift", "", "code of shells"),
         ("raftarium/Commands/Fuzz/FuzzCommand.swift", "    raftarium fuzz", "a command line"),
         ("LogReports/Forecasts/ForecastFormatter.swift", "raftarium try", "a command line"),

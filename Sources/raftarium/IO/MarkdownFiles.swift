@@ -274,11 +274,17 @@ struct MarkdownFiles {
         for link in links {
             let isThere: Bool = SignedFiles.exists(parent + link.decodedFolder)
             let folder: String = !isThere && link.isIn(ownFolder) ? ownFolder : link.decodedFolder
-            if !folders.contains(folder), SignedFiles.isOurs(file(link.name, in: folder)) {
+            if !folders.contains(folder), isUneditedFigure(link.name, in: folder) {
                 folders.append(folder)
             }
         }
         return folders
+    }
+
+    /// An image from `--svg` or `--png` has a digest too, but neither a figure's name nor a stamp.
+    private func isUneditedFigure(_ name: FigureName, in folder: String) -> Bool {
+        guard SignedFiles.isOurs(file(name, in: folder)) else { return false }
+        return !name.isAuthors || FigureStamp(in: text(of: name, in: folder)) != nil
     }
 
     /// The links in the articles beside this one, such as its copies.
@@ -294,14 +300,15 @@ struct MarkdownFiles {
         figures(in: folder).contains { $0.key.format == .png && !$0.value.isEmpty }
     }
 
-    /// The text of each figure's file. That of a PNG is its stamp.
+    /// The text of a figure's file. That of a PNG is its stamp.
+    private func text(of name: FigureName, in folder: String) -> String {
+        let path: String = file(name, in: folder)
+        return name.format == .png ? StampedPNG(at: path)?.stamp ?? "" : Self.text(of: path)
+    }
+
     private func figures(in folder: String) -> [FigureName: String] {
         let names: [FigureName] = entries(of: folder).compactMap { FigureName($0) }
-        func text(of name: FigureName) -> String {
-            let path: String = file(name, in: folder)
-            return name.format == .png ? StampedPNG(at: path)?.stamp ?? "" : Self.text(of: path)
-        }
-        let all = Dictionary(uniqueKeysWithValues: names.map { ($0, text(of: $0)) })
+        let all = Dictionary(uniqueKeysWithValues: names.map { ($0, text(of: $0, in: folder)) })
         let originals: [FigureStamp] = all.filter { !$0.key.isAuthors }.values.compactMap(
             FigureStamp.init(in:))
         // A file with a name of the author's is their drawing or copy, or a renamed figure.

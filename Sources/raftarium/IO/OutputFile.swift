@@ -3,8 +3,9 @@ import Platform
 
 /// Writes an output to a path that the user has named, and destroys nothing of theirs.
 ///
-/// It replaces an earlier export, and moves any other file aside. It refuses a script, a recording
-/// or a log, because `export --html *.raft` and swapped arguments both name an input by mistake.
+/// It replaces an export whose digest shows that nobody has changed it, and moves any other file
+/// aside. It refuses a script, a recording or a log, because `export --html *.raft` and swapped
+/// arguments both name an input by mistake.
 enum OutputFile {
     enum Format: Equatable {
         /// HTML or SVG.
@@ -29,11 +30,25 @@ enum OutputFile {
     /// Writes `text` to `path`, or to standard output for `-`.
     /// - Throws: `ExitCode(2)` after printing the reason. The file stays unchanged.
     static func write(_ text: String, to path: String, as format: Format = .markup) throws {
-        try save(Array(text.utf8), to: path, as: format)
+        let digest: ExportDigest = format == .markup ? .comment : .stateFolder
+        try save(Array(text.utf8), to: path, as: format, digest: digest)
     }
 
-    static func write(image bytes: [UInt8], to path: String) throws {
-        try save(bytes, to: path, as: .image)
+    static func write(png bytes: [UInt8], to path: String) throws {
+        try save(bytes, to: path, as: .image, digest: .chunk)
+    }
+
+    static func write(video bytes: [UInt8], to path: String) throws {
+        try save(bytes, to: path, as: .image, digest: .stateFolder)
+    }
+
+    /// A copy may be all that is left of a session, so only a later copy of that session replaces
+    /// it. That needs no state folder, which may be the very thing that can't be written.
+    static func write(_ copy: RecordingCopy, to path: String) throws {
+        guard path != "-" else { return printExport(bytes: copy.bytes) }
+        let isEarlierCopy: Bool = contents(of: path).map { copy.continues(Array($0)) } == true
+        if !isEarlierCopy { try refuseInput(at: path, for: .recording) }
+        try TextFile.replace(path, withBytes: copy.bytes, keepsOld: !isEarlierCopy)
     }
 
     /// Writes a script or a test, which is the user's from then on. The command has refused a taken
@@ -42,14 +57,17 @@ enum OutputFile {
         try TextFile.replace(path, with: text, keepsOld: true)
     }
 
-    private static func save(_ bytes: [UInt8], to path: String, as format: Format) throws {
-        guard path != "-" else { return printExport(bytes: ExportSignature.signing(bytes)) }
-        // Writing more of the same loses nothing. That is how a recording is saved again, and how
-        // the images and subtitles of version 1.3, which have no signature, are recognized.
-        let isRepeated: Bool = contents(of: path).map(bytes.starts(with:)) == true
+    private static func save(
+        _ bytes: [UInt8], to path: String, as format: Format, digest: ExportDigest
+    ) throws {
+        let signed: [UInt8] = digest.signing(bytes)
+        guard path != "-" else { return printExport(bytes: signed) }
+        // Writing the same again loses nothing, even if the file has no digest.
+        let isRepeated: Bool = contents(of: path) == Data(bytes)
         if !isRepeated { try refuseInput(at: path, for: format) }
-        let isOurs: Bool = isRepeated || isExport(path)
-        try TextFile.replace(path, withBytes: ExportSignature.signing(bytes), keepsOld: !isOurs)
+        let isOurs: Bool = isRepeated || ExportDigest.isUnedited(path)
+        try TextFile.replace(path, withBytes: signed, keepsOld: !isOurs)
+        digest.remember(signed, at: path)
     }
 
     /// - Throws: `ExitCode(2)` after printing why `path` must not be replaced.
@@ -81,13 +99,12 @@ enum OutputFile {
             .split(separator: ".").dropFirst()
         if suffixes.last == "raft" || isScript(lines) { return .script }
         if suffixes.contains("log") || Decompressor(bytes) != nil || hasTimes(lines) { return .log }
-        // A frame has no signature, and its sentences read like a log's.
+        // A frame's sentences read like a log's.
         let isDrawn = text.unicodeScalars.contains { (0x2500...0x257F).contains($0.value) }
         if case .frame(let rows) = format, isDrawn || bytes.count(where: { $0 == 10 }) == rows {
             return nil
         }
-        if case .frame = format, ExportSignature.isExport(bytes) { return nil }
-        if hasEvents(Array(text.utf8)) { return .log }
+        if !ExportDigest.hasRecord(of: path), hasEvents(Array(text.utf8)) { return .log }
         if format == .image {
             return ["png", "gif", "mp4"].contains(suffixes.last) ? nil : .notImage
         }
@@ -105,19 +122,13 @@ enum OutputFile {
         return Array(bytes.prefix(max(0, count)))
     }
 
-    private static func isExport(_ path: String) -> Bool {
-        let bytes = start(of: path)
-        if ExportSignature.isExport(bytes) { return true }
-        // An article's figure has its stamp at the end.
-        return bytes.starts(with: StampedPNG.signature) && StampedPNG(at: path)?.isUnedited == true
-    }
-
     private static func contents(of path: String) -> Data? {
         guard TextFile.isRegular(path) else { return nil }
         return try? Data(contentsOf: URL(fileURLWithPath: path), options: .mappedIfSafe)
     }
 
     /// Whether the file has the format of an export, which may describe elections as a log does.
+    /// That only spares it a refusal, and never a backup.
     private static func resemblesExport(_ lines: [Substring]) -> Bool {
         guard let first = lines.first else { return true }
         let starts = ["<!doctype", "<svg", "webvtt", "{\"version\":2,\"width\":"]

@@ -143,6 +143,13 @@ struct ScriptSource {
         return isRecording || session.isRecorded
     }
 
+    /// The same script without what only a recording may keep.
+    var published: ScriptSource {
+        var source = self
+        source.session = PrintedOutputFilter.published(session)
+        return source
+    }
+
     /// The same script on another engine.
     func running(on engine: Engine) -> ScriptSource {
         var source = self

@@ -29,9 +29,10 @@ enum SignedText {
 
     /// Git and editors may change the line endings, or add a byte order mark.
     private static func lines(of text: String) -> [Substring] {
-        text.drop { $0 == "\u{FEFF}" }.split(omittingEmptySubsequences: false) {
-            $0 == "\n" || $0 == "\r\n"
-        }
+        // Splitting by bytes is far faster than by characters, and a page may have many megabytes.
+        let lines = text.drop { $0 == "\u{FEFF}" }.utf8.split(
+            separator: UInt8(ascii: "\n"), omittingEmptySubsequences: false)
+        return lines.map { Substring($0.last == UInt8(ascii: "\r") ? $0.dropLast() : $0) }
     }
 
     private static func signature(of lines: ArraySlice<Substring>) -> String {

@@ -14,6 +14,11 @@ struct StateFolder {
         recordings = base.appendingPathComponent("recordings", isDirectory: true)
     }
 
+    /// Holds the digests of the exports that can't contain their own.
+    var exportDigests: URL {
+        recordings.deletingLastPathComponent().appendingPathComponent("exports", isDirectory: true)
+    }
+
     /// The path for a new recording. Its name holds the start time and the process ID, so that
     /// names sort by age and none is used twice.
     /// - Parameter taken: paths that are reserved, although their files may not exist yet.

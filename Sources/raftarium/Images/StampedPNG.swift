@@ -1,7 +1,7 @@
 import Platform
 import RaftSim
 
-/// A PNG figure with a text chunk that holds its stamp, and a digest of its pixels. A later export
+/// A PNG figure with a text chunk that holds its stamp, and a digest of its content. A later export
 /// recognizes the figure by the stamp, and knows by the digest that nobody has edited it.
 struct StampedPNG {
     /// The comments of a `FigureStamp`.
@@ -14,6 +14,10 @@ struct StampedPNG {
     private static let keyword: [UInt8] = Array("raftarium\0".utf8)
     /// The bytes of a chunk's length, type and checksum. The last chunk has no others.
     private static let chunkOverhead = 12
+    private static let lastChunk: [UInt8] = chunk("IEND", data: [])
+    /// The chunks that the digests in stored figures leave out. Any other, such as a note on the
+    /// author, is an edit.
+    private static let framingTypes = ["IHDR", "bKGD", "IEND"]
 
     /// - Returns: nil for any other file.
     init?(at path: String) {
@@ -24,18 +28,19 @@ struct StampedPNG {
         let own: Chunk? = chunks.last { $0.type == "tEXt" && $0.data.starts(with: Self.keyword) }
         guard let own else { return nil }
         stamp = String(decoding: own.data.dropFirst(Self.keyword.count), as: UTF8.self)
-        isUnedited = stamp.hasSuffix("\n" + Self.digest(of: chunks))
+        let content = chunks.filter { $0.data.startIndex != own.data.startIndex }
+        let hasAppendix: Bool = !data.suffix(Self.chunkOverhead).elementsEqual(Self.lastChunk)
+        isUnedited = !hasAppendix && stamp.hasSuffix("\n" + Self.digest(of: content))
     }
 
     /// - Precondition: `stamp` is ASCII, and ends with a newline.
     static func stamping(_ png: [UInt8], with stamp: String) -> [UInt8] {
         let data: [UInt8] = keyword + (stamp + digest(of: chunks(of: png))).utf8
-        return png.dropLast(chunkOverhead) + textChunk(data) + png.suffix(chunkOverhead)
+        return png.dropLast(chunkOverhead) + chunk("tEXt", data: data) + png.suffix(chunkOverhead)
     }
 
-    /// - Parameter data: a keyword, a zero, and the text.
-    static func textChunk(_ data: [UInt8]) -> [UInt8] {
-        let checked: [UInt8] = "tEXt".utf8 + data
+    private static func chunk(_ type: String, data: [UInt8]) -> [UInt8] {
+        let checked: [UInt8] = type.utf8 + data
         return bytes(of: UInt32(data.count)) + checked + bytes(of: Checksum.crc32(checked))
     }
 
@@ -54,7 +59,9 @@ struct StampedPNG {
 
     private static func digest(of chunks: [Chunk]) -> String {
         var digest = Digest()
-        for chunk in chunks where chunk.type == "IDAT" { digest.add(Array(chunk.data)) }
+        for chunk in chunks where !framingTypes.contains(chunk.type) {
+            digest.add(Array(chunk.data))
+        }
         return "pixels=" + String(digest.bits, radix: 16)
     }
 

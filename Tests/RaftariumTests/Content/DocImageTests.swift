@@ -65,7 +65,9 @@ struct DocImageTests {
         }
         // A film that drops frames says so.
         #expect(!notes.contains("frame"), "\(notes)")
-        try expectSnapshot(output.text("picture.svg"), at: "\(Self.folder)/\(picture.name).svg")
+        // Nothing is exported over the docs' images, so they need no digest.
+        let svg = try output.text("picture.svg").replacing(/<!-- raftarium-export .*\n/, with: "")
+        try expectSnapshot(svg, at: "\(Self.folder)/\(picture.name).svg")
     }
 
     @Test("README's film takes about 30 seconds")

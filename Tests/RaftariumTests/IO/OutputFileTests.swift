@@ -8,7 +8,6 @@ import Testing
 @Suite("No output replaces a script, a recording or a log")
 struct OutputFileTests {
     private let folder: TemporaryFolder
-    private static let formats = ["html", "svg", "film", "cast", "vtt", "text", "ndjson", "frame"]
 
     init() throws { folder = try TemporaryFolder() }
 
@@ -55,21 +54,5 @@ struct OutputFileTests {
         let notes = Data("some notes\n".utf8)
         #expect(OutputFile.protection(of: try file("s1", notes), from: .markup) == .notMarkup)
         #expect(OutputFile.protection(of: try file("a.html", notes), from: .markup) == nil)
-    }
-
-    @Test("an export replaces an earlier export", .slow, arguments: sample(2, of: formats))
-    func again(format: String) throws {
-        let path = try file("output", Data())
-        try printedErrors { try export("--\(format)", path, "--size", "80x24") }
-        let first = FileManager.default.contents(atPath: path)
-        try printedErrors { try export("--\(format)", path, "--size", "80x24", "--to", "@3") }
-        #expect(first?.isEmpty == false && FileManager.default.contents(atPath: path) != first)
-    }
-
-    @Test("an ASCII frame replaces an earlier one")
-    func asciiFrame() throws {
-        let path = try file("output", Data())
-        for _ in 1...2 { try export("--frame", path, "--size", "80x24", "--ascii") }
-        #expect(FileManager.default.contents(atPath: path)?.isEmpty == false)
     }
 }

@@ -24,13 +24,17 @@ package struct Site {
     }
 
     package static let indexName = "index.html"
-    private static let playgroundName = "playground.html"
+    static let playgroundName = "playground.html"
 
     /// The address of Raftarium's source code, if it is known.
     package var repository: String?
     /// The languages that the playground switches to if a reader's browser prefers one.
     package var playgroundAlternatives: [MessageCatalog] = []
+    /// The pages that are written now.
     private let pages: [Page]
+    /// What the index lists: those pages, and the ones that stay from an earlier export.
+    private let entries: [SiteContents.Entry]
+    private let former: SiteContents
     private let title: String
     private let fileNames: [String]
     private let engine: PageEngineFile?
@@ -40,14 +44,16 @@ package struct Site {
     private let dark, light: Theme
 
     /// - Parameters:
-    ///   - title: nil for the catalog's.
+    ///   - former: what the site's folder already has.
+    ///   - title: nil for the former one, or else the catalog's.
     ///   - engine: nil for pages that can only be read.
     ///   - theme: nil for `dark` or `light`, as each reader prefers.
     package init(
-        _ pages: [Page], title: String? = nil, engine: PageEngineFile?, hasPlayground: Bool,
-        catalog: MessageCatalog, dark: Theme, light: Theme, theme: Theme?
+        _ pages: [Page], joining former: SiteContents, title: String?, engine: PageEngineFile?,
+        hasPlayground: Bool, catalog: MessageCatalog, dark: Theme, light: Theme, theme: Theme?
     ) {
-        self.title = title ?? catalog.say("site.title")
+        self.former = former
+        repository = former.repository
         self.dark = dark
         self.light = light
         self.pages = pages
@@ -55,19 +61,23 @@ package struct Site {
         self.theme = theme
         self.engine = engine?.shared
         self.hasPlayground = hasPlayground && engine != nil
-        fileNames = pages.reduce(into: []) { $0.append(Site.fileName(for: $1.name, besides: $0)) }
+        fileNames = pages.reduce(into: []) { $0.append(former.fileName(for: $1, besides: $0)) }
+        let exported: [SiteContents.Entry] = zip(pages, fileNames).map { page, fileName in
+            SiteContents.Entry(
+                fileName: fileName, title: page.title, summary: page.script.summary ?? "",
+                lesson: page.lesson, section: page.section)
+        }
+        entries = former.entries(updatedWith: exported)
+        // A title that nobody chose follows the language of a site that is exported as a whole.
+        let isWhole: Bool = entries.count == pages.count
+        let isRetitled: Bool = isWhole && former.title.map(Site.isUsual) == true
+        self.title = title ?? (isRetitled ? nil : former.title) ?? catalog.say("site.title")
     }
 
-    /// A name that needs no escaping in a link, and is unique even where case doesn't count.
-    private static func fileName(for name: String, besides taken: [String]) -> String {
-        let words: [Substring] = name.lowercased().split { !$0.isLetter && !$0.isNumber }
-        let stem: String = words.isEmpty ? "page" : words.joined(separator: "-")
-        var (candidate, number) = (stem + ".html", 1)
-        while candidate == indexName || taken.contains(candidate) {
-            number += 1
-            candidate = "\(stem)-\(number).html"
+    private static func isUsual(title: String) -> Bool {
+        BuiltInLanguages.codes.contains {
+            BuiltInLanguages.catalog(of: $0).say("site.title") == title
         }
-        return candidate
     }
 
     package var files: [(name: String, text: String)] {
@@ -109,11 +119,11 @@ package struct Site {
         // A takeaway may end by naming the page to go on with.
         guard let takeaway = page.script.takeaway, let stop = takeaway.last,
             let word = takeaway.dropLast().split(separator: " ").last,
-            word.contains("-"), let other = pages.firstIndex(where: { $0.name == word })
+            word.contains("-"), let other = entries.first(where: { $0.fileName == word + ".html" })
         else { return html }
         return html.replacing(
             " \(word)\(stop)</p>",
-            with: " <a href=\"\(fileNames[other])\">\(word)</a>\(stop)</p>")
+            with: " <a href=\"\(other.fileName)\">\(word)</a>\(stop)</p>")
     }
 
     private func navigation(from number: Int) -> String {
@@ -121,18 +131,19 @@ package struct Site {
         html.element("nav", ["class": "site"]) { html in
             addRepositoryLink(to: &html, in: catalog)
             html.element("a", ["href": Site.indexName], words: catalog.say("site.index"))
-            guard pages.indices.contains(number + 1) else { return }
-            let label = catalog.say("site.next", ["title": pages[number + 1].title])
-            html.element("a", ["href": fileNames[number + 1], "rel": "next"], words: label)
+            let following = entries.drop { $0.fileName != fileNames[number] }.dropFirst()
+            guard let next = following.first else { return }
+            let label = catalog.say("site.next", ["title": next.title])
+            html.element("a", ["href": next.fileName, "rel": "next"], words: label)
         }
         return html.text
     }
 
     private var index: String {
         var html = SVGWriter()
-        var rest: Range<Int> = pages.indices
+        var rest: Range<Int> = entries.indices
         while let first = rest.first {
-            let section: Range<Int> = rest.prefix { pages[$0].section == pages[first].section }
+            let section: Range<Int> = rest.prefix { entries[$0].section == entries[first].section }
             html.element("section") { list(section, in: &$0) }
             rest = rest.dropFirst(section.count)
         }
@@ -150,27 +161,29 @@ package struct Site {
     }
 
     private var description: String {
-        engine == nil ? catalog.say("site.forReading") : catalog.say("site.live")
+        let keepsLivePages: Bool = former.hasEngine && entries.count > pages.count
+        let isLive: Bool = engine != nil || keepsLivePages
+        return isLive ? catalog.say("site.live") : catalog.say("site.forReading")
     }
 
     private var introduction: String {
         var html = SVGWriter()
         html.element("p", words: description)
         html.element("nav") { html in
-            if hasPlayground {
+            if hasPlayground || former.hasPlayground {
                 let label: String = catalog.say("site.openPlayground")
                 html.element("a", ["href": Site.playgroundName], words: label)
             }
-            if let first = pages.first {
+            if let first = entries.first {
                 let label: String = catalog.say("site.start", ["title": first.title])
-                html.element("a", ["id": "start", "href": fileNames[0]], words: label)
+                html.element("a", ["id": "start", "href": first.fileName], words: label)
             }
             addRepositoryLink(to: &html, in: catalog)
         }
         return html.text
     }
 
-    /// The middle of the first lesson, where most is going on, as JSON.
+    /// The middle of the first lesson that is written now, where most is going on, as JSON.
     private var picture: String {
         guard let script = pages.first?.script, !script.pages.isEmpty else { return "null" }
         let page: ScriptPage = script.pages[script.pages.count / 2]
@@ -186,14 +199,13 @@ package struct Site {
     }
 
     private func list(_ section: Range<Int>, in html: inout SVGWriter) {
-        if let heading = pages[section.lowerBound].section { html.element("h2", words: heading) }
+        if let heading = entries[section.lowerBound].section { html.element("h2", words: heading) }
         html.element(section.count > 1 ? "ol" : "ul") { html in
-            for number in section {
-                let page: Page = pages[number]
-                html.element("li", ["data-lesson": page.lesson]) { html in
-                    html.element("a", ["href": fileNames[number]], words: page.title)
+            for entry in entries[section] {
+                html.element("li", ["data-lesson": entry.lesson]) { html in
+                    html.element("a", ["href": entry.fileName], words: entry.title)
                     html.element("mark", ["hidden": ""], words: catalog.say("site.solved"))
-                    html.element("small", words: page.script.summary ?? "")
+                    html.element("small", words: entry.summary)
                 }
             }
         }

@@ -77,7 +77,7 @@ extension ExplainCommand {
 
     private func save(_ report: IncidentReport, to file: String) throws {
         let page = IncidentPage.html(of: report, tableWidth: TerminalSize.tableColumns)
-        if file == "-" { return printExport(page) }
+        if file == "-" { return try OutputFile.write(page, to: file) }
         // `--html s1.log s2.log s3.log` must not overwrite the first log.
         if !file.hasSuffix(".html"), LogFiles([file]).canBeReadAgain,
             let first = try LogFile(file).read().first, first != UInt8(ascii: "<")

@@ -55,7 +55,8 @@ final class IncidentSession: IncidentHost {
             file = "incident-\(number).html"
         }
         let page = IncidentPage.html(of: report, tableWidth: TerminalSize.tableColumns)
-        let isSaved = FileManager.default.createFile(atPath: file, contents: Data(page.utf8))
+        let signed = Data(ExportDigest.comment.signing(Array(page.utf8)))
+        let isSaved = FileManager.default.createFile(atPath: file, contents: signed)
         return say(isSaved ? "incident.screen.saved" : "incident.screen.unsaved", ["file": file])
     }
 

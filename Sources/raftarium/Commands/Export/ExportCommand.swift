@@ -117,14 +117,14 @@ struct ExportCommand: ParsableCommand, ValidatedCommand {
     @Option(help: .say("cli.export.theme"), completion: ArgumentCompletions.themes)
     var theme: String?
 
-    @Option(help: .say("cli.export.color"), completion: .list(["true", "256", "16", "8", "none"]))
-    var color = "true"
+    @Option(help: .say("cli.export.color"), completion: .list(ColorDepth.names))
+    var color: String?
 
     @Flag(help: .say("cli.look.ascii"))
     var ascii = false
 
     @Flag(inversion: .prefixedNo, help: .say("cli.export.captions"))
-    var captions = true
+    var captions: Bool?
 
     @Option(help: .say("cli.export.fps"))
     var fps: Int?
@@ -132,7 +132,7 @@ struct ExportCommand: ParsableCommand, ValidatedCommand {
     @Option(
         help: .say("cli.export.idleLimit"),
         transform: { try valid(RaftSim.Duration($0), else: say("cli.export.badSpan")) })
-    var idleLimit = RaftSim.Duration.seconds(2)
+    var idleLimit: RaftSim.Duration?
 
     @Option(
         help: .say("cli.export.speed"),
@@ -170,26 +170,55 @@ struct ExportCommand: ParsableCommand, ValidatedCommand {
             throw ValidationError(say("cli.export.isText", ["file": file]))
         }
         try reject(say("cli.export.wholeRecording"), if: recording != nil && choosesPart)
-        let hasFigure: Bool = svg != nil || png != nil || markdown != nil
-        try reject(say("cli.export.hallAlone"), if: hall && film == nil)
-        // A ladder diagram has no headlines, so it already is as that option wants it.
-        let takesHeadlines: Bool = film != nil || markdown != nil || ladder
-        try reject(say("cli.export.headlinesAlone"), if: headlines != nil && !takesHeadlines)
-        let isAnimated: Bool = film != nil || cast != nil || vtt != nil
-        try reject(say("cli.export.lengthAlone"), if: length != nil && !isAnimated)
+        try rejectUnusedOptions()
         try reject(say("cli.export.lengthAndSpeed"), if: length != nil && speed != nil)
         let hasOnlyWidth: Bool = size != nil && size?.height == nil
         let needsHeight: Bool = outputs.contains {
             ![.article, .transcript].contains($0.kind.traits.kind)
         }
         try reject(say("cli.export.widthAlone"), if: hasOnlyWidth && needsHeight)
-        try reject(say("cli.export.ladderAlone"), if: ladder && !hasFigure)
-        try reject(say("cli.export.figuresAlone"), if: figures != nil && markdown == nil)
         try reject(say("cli.export.imageToTerminal"), if: png == "-" && isatty(STDOUT_FILENO) == 1)
         try reject(say("cli.export.markdownNeedsFile"), if: markdown == "-")
-        try reject(say("cli.export.compareAlone"), if: compare != nil && html == nil && live == nil)
         try reject(say("cli.export.badFPS"), if: !(1...60).contains(fps ?? 1))
-        try reject(say("cli.export.badColor"), if: ColorDepth(name: color) == nil)
+        try reject(say("cli.export.badColor"), if: color.map(ColorDepth.names.contains) == false)
+    }
+
+    private func rejectUnusedOptions() throws {
+        for option in givenOptions {
+            try reject(
+                say("cli.export.notForPlayground", ["option": option.spelling]),
+                if: file == nil && !option.isUsedByPlayground)
+            if let refusal = option.refusal(for: outputs.map(\.kind), hasLadder: ladder) {
+                throw ValidationError(refusal)
+            }
+        }
+    }
+
+    private var givenOptions: [ExportOption] { ExportOption.allCases.filter(isGiven) }
+
+    private func isGiven(_ option: ExportOption) -> Bool {
+        switch option {
+        case .ladder: ladder
+        case .detail: detail != nil
+        case .figures: figures != nil
+        case .from: from != nil
+        case .to: to != nil
+        case .branch: branch != nil
+        case .compare: compare != nil
+        case .rules: rules != nil
+        case .size: size != nil
+        case .hall: hall
+        case .headlines: headlines != nil
+        case .picture: picture != nil
+        case .theme: theme != nil
+        case .color: color != nil
+        case .ascii: ascii
+        case .captions: captions != nil
+        case .fps: fps != nil
+        case .speed: speed != nil
+        case .length: length != nil
+        case .idleLimit: idleLimit != nil
+        }
     }
 
     private var choosesPart: Bool {
@@ -197,9 +226,12 @@ struct ExportCommand: ParsableCommand, ValidatedCommand {
     }
 
     private func validate(site folder: String) throws {
-        let choosesFigures: Bool = ladder || figures != nil
-        try reject(
-            say("cli.export.siteAlone"), if: !outputs.isEmpty || choosesPart || choosesFigures)
+        let others: [String] =
+            outputs.map(\.kind.traits.option)
+            + givenOptions.filter { !$0.isUsedBySite }.map(\.spelling)
+        if let other = others.first {
+            throw ValidationError(say("cli.export.siteAlone", ["option": other]))
+        }
         try reject(say("cli.export.titleIsBlank"), if: title?.allSatisfy(\.isWhitespace) == true)
         try reject(say("cli.export.badRepository"), if: repository?.hasPrefix("https://") == false)
         let isFile = folder.isEmpty || folder == "-" || TextFile.isRegular(folder)
@@ -246,13 +278,13 @@ struct ExportCommand: ParsableCommand, ValidatedCommand {
         if ScriptSource.path(of: file) != file {
             printError(say("cli.export.takesLast", ["file": source.name]))
         }
-        // A copy needs no replay, so it succeeds even if another export would fail.
+        // A copy has no size limit, so it succeeds even if another export would fail.
         if let recording {
-            let text = String(decoding: source.text, as: UTF8.self)
-            try save(.text(text), to: recording, as: .recording, progress)
+            try OutputFile.write(RecordingCopy(source), to: recording)
+            confirm(recording, as: .recording)
         }
         guard outputs.contains(where: { $0.kind != .recording }) else { return }
-        try replayAndExport(source, theme, progress)
+        try replayAndExport(source.published, theme, progress)
     }
 
     /// - Parameter remembered: the language that the article had last time, for a second pass that
@@ -386,10 +418,10 @@ struct ExportCommand: ParsableCommand, ValidatedCommand {
         let name: String = target == "-" ? say("cli.file.standardOutput") : target
         let images = ImageExport(target: name, progress: progress)
         switch product {
-        case .png(let svg): try OutputFile.write(image: images.pngs(of: [svg])[0], to: target)
+        case .png(let svg): try OutputFile.write(png: images.pngs(of: [svg])[0], to: target)
         case .video(let frames):
             let format: VideoEncoder.Format = kind == .gif ? .gif : try .mp4(for: target)
-            try OutputFile.write(image: images.video(of: frames, as: format), to: target)
+            try OutputFile.write(video: images.video(of: frames, as: format), to: target)
         case .text(let text): try OutputFile.write(text, to: target, as: format(of: kind))
         case .article(let article, let look): return try save(article, look, to: target, progress)
         case .film(let film):
@@ -467,7 +499,7 @@ struct ExportCommand: ParsableCommand, ValidatedCommand {
     }
 
     private func colorDepth(of kind: ExportFormat) -> ColorDepth {
-        kind == .cast ? ColorDepth(name: color) ?? .trueColor : .trueColor
+        kind == .cast ? color.flatMap(ColorDepth.init(name:)) ?? .trueColor : .trueColor
     }
 
     private func settings(for kind: ExportFormat, _ script: ExportSource, _ theme: Theme)
@@ -484,10 +516,10 @@ struct ExportCommand: ParsableCommand, ValidatedCommand {
         settings.glyphs = ascii ? .cjk : .unicode
         let rate: Int = fps ?? kind.traits.framesPerSecond ?? settings.framesPerSecond
         settings.framesPerSecond = kind == .gif ? min(rate, VideoEncoder.mostGIFFrames) : rate
-        settings.idleLimit = idleLimit.microseconds
+        settings.idleLimit = idleLimit?.microseconds ?? settings.idleLimit
         settings.speed = speed
         settings.length = length.map { Int($0.microseconds) } ?? settings.length
-        settings.hasCaptions = captions
+        settings.hasCaptions = captions ?? true
         settings.hasTints = kind != .frame && theme.hasTints(at: colorDepth(of: kind))
         settings.picture = picture
         settings.uncaptionedPicture = configuredPicture ?? .rows
@@ -503,7 +535,7 @@ struct ExportCommand: ParsableCommand, ValidatedCommand {
         settings.hasHeadlines = look.headlines ?? true
         var options = MarkdownArticle.Options(theme: theme)
         options.columns = look.width
-        options.hasLadderCaptions = captions
+        options.hasLadderCaptions = settings.hasCaptions
         if ladder { options.ladders = detail.map { [$0] } ?? [.messages, .story] }
         let story: ExportSource.Span = from == nil ? script.skippingSetup(of: span) : span
         return MarkdownArticle(script, span: story, settings: settings, options: options)
@@ -556,8 +588,10 @@ struct ExportCommand: ParsableCommand, ValidatedCommand {
         case .svg, .png:
             let svg: String =
                 ladder
-                ? LadderSVG(theme: theme, detail: detail ?? .messages, hasCaptions: captions)
-                    .svg(script, span: story)
+                ? LadderSVG(
+                    theme: theme, detail: detail ?? .messages, hasCaptions: captions ?? true
+                )
+                .svg(script, span: story)
                 : ScreenSVG(theme: theme, title: title).svg(
                     ScreenAnimation.lastFrame(script, span: span, settings: settings))
             return kind == .png ? .png(svg: svg) : .text(svg)

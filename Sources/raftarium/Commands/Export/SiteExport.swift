@@ -6,10 +6,10 @@ import RaftSim
 import TerminalUI
 
 /// `raftarium export --site FOLDER`. It replaces only what an earlier export wrote and nobody has
-/// changed, and deletes nothing.
+/// changed, and deletes nothing. The site's other pages stay in its index.
 struct SiteExport {
     let folder: String
-    /// The heading of the index; nil for the usual one.
+    /// The heading of the index; nil for the former or the usual one.
     let title: String?
     /// Lessons, groups and scripts; none for the courses, the exercises and the playground.
     let names: [String]
@@ -24,10 +24,11 @@ struct SiteExport {
             try names.isEmpty
             ? defaultPages(isLive: engine != nil) : names.flatMap(pages(named:))
         var site = Site(
-            chosen, title: title, engine: engine, hasPlayground: names.isEmpty,
+            chosen, joining: formerContents, title: title, engine: engine,
+            hasPlayground: names.isEmpty,
             catalog: catalog.withoutIDs, dark: .builtIn("default-dark"),
             light: .builtIn("default-light"), theme: theme)
-        site.repository = repository
+        site.repository = repository ?? site.repository
         site.playgroundAlternatives = ProgramLanguage.alternativesInBrowser
         let files = ExportProgress().showing(folder) { site.files }
         try SignedFiles.save(files.map { (path(of: $0.name), $0.text) }, creating: folder)
@@ -35,6 +36,15 @@ struct SiteExport {
         if isatty(STDERR_FILENO) == 1 {
             printError(say("cli.export.wroteSite", ["file": path(of: Site.indexName)]))
         }
+    }
+
+    /// An edited index isn't read, because it stops the export anyway.
+    private var formerContents: SiteContents {
+        let index: String = path(of: Site.indexName)
+        guard SignedFiles.isOurs(index), let text = SignedFiles.contents(of: index) else {
+            return SiteContents()
+        }
+        return SiteContents(index: text) { TextFile.isRegular(path(of: $0)) }
     }
 
     private func pages(named name: String) throws -> [Site.Page] {
@@ -59,7 +69,7 @@ struct SiteExport {
     }
 
     private func page(_ original: ScriptSource, section: String? = nil) throws -> Site.Page {
-        let source: ScriptSource = try original.translated(with: catalog)
+        let source: ScriptSource = try original.translated(with: catalog).published
         do {
             let script: ExportSource = try source.export(source.run(), in: catalog)
             try script.checkSize(
