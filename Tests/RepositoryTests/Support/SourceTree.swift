@@ -27,7 +27,7 @@ struct SourceTree {
         /// The target that it belongs to.
         var module: String {
             let parts = path.split(separator: "/")
-            let isInLayer = parts[0] == "Sources" && parts[1] != "raftarium"
+            let isInLayer = parts[0] == "Sources" && !["raftarium", "Launcher"].contains(parts[1])
             return String(parts[isInLayer ? 2 : 1])
         }
     }
