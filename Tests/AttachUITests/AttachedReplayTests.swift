@@ -49,6 +49,27 @@ struct AttachedReplayTests {
         #expect(screen.model.world.missteps.isEmpty && screen[2].vote == NodeID(1))
     }
 
+    @Test("a rebuild finds a new failure at the very end of another branch, and goes there")
+    func failureElsewhere() throws {
+        let screen = try AttachedScreen(after: "elect; propose leader")
+        screen.type("goto 1;timeout n2")
+        screen.nextBuild = [.panicsOnPropose]
+        screen.press("U")
+        #expect(screen.page.contains("new finding"), "\(screen.page)")
+        #expect(screen.model.history.branch.name == "main")
+        #expect(screen.model.world.stoppingFinding != nil)
+    }
+
+    @Test("a rebuild names the failure of each branch")
+    func twoFailures() throws {
+        let screen = try AttachedScreen(after: "elect; propose leader")
+        screen.type("goto 1;" + AttachedScreen.doubleVote)
+        screen.nextBuild = [.panicsOnPropose, .forgetsVote]
+        screen.press("U")
+        #expect(screen.page.contains("voted twice"), "\(screen.page)")
+        #expect(screen.page.contains("The branch main fails too"), "\(screen.page)")
+    }
+
     @Test("after a compile error the old session goes on")
     func compileError() throws {
         let screen = try AttachedScreen(after: "timeout n1")
@@ -108,9 +129,13 @@ struct AttachedReplayTests {
         for action in [Action.fault, .rebuild] { #expect(action.disabledReason(in: model) != nil) }
     }
 
-    @Test("a recording yields its current branch's commands, and the first one that differs")
+    @Test("a recording yields each branch's commands, and the first one that differs")
     func schedule() throws {
-        let recording = try AttachRecording(open(branchedSession().recording()).runner.history)
+        let history = try open(branchedSession().recording()).runner.history
+        let branches = try AttachRecording.branches(of: history)
+        #expect(branches.map(\.branchName) == ["what-if-1", "main"])
+        #expect(branches[1].schedule.lines.last == "settle")
+        let recording = branches[0]
         #expect(recording.schedule.lines[1].hasSuffix(" of elect"))
         #expect(recording.schedule.lines[2...] == ["restart n2", "timeout n3", "deliver n3 -> n2"])
         #expect(
@@ -126,7 +151,7 @@ struct AttachedReplayTests {
             of: schedule, on: ToyRaft([.forgetsVote]), ignoring: ["progress"], Localizer())
         let runner = try open(try #require(text)).runner
         #expect(runner.marks.map(\.step) == [runner.history?.tipStepCount])
-        let recording = try AttachRecording(runner.history)
+        let recording = try AttachRecording.branches(of: runner.history)[0]
         #expect(recording.schedule == schedule && recording.ignoredRules == ["progress"])
     }
 
@@ -138,7 +163,7 @@ struct AttachedReplayTests {
         let text = try AttachedScreen().recording() + "observe 2 \"nan \(parts)\"\n"
         let history = try open(text).runner.history
         #expect(history?.world.nodes.count == 3 && history?.world.network.isEmpty == true)
-        #expect(throws: AttachRecording.Failure.self) { try AttachRecording(history) }
+        #expect(throws: AttachRecording.Failure.self) { try AttachRecording.branches(of: history) }
     }
 
     @Test(

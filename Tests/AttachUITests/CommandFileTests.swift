@@ -28,7 +28,8 @@ struct CommandFileTests {
         #expect(Array(file.commands.dropFirst(4)) == commands && file.notes.isEmpty)
         let screen = try AttachedScreen(after: before)
         screen.type(line)
-        let recording = try AttachRecording(try open(screen.recording()).runner.history)
+        let history = try open(screen.recording()).runner.history
+        let recording = try AttachRecording.branches(of: history)[0]
         #expect(recording.schedule.commands.map(\.description) == file.commands)
     }
 
@@ -42,8 +43,8 @@ struct CommandFileTests {
     }
 
     private func savedAgain(_ runner: SessionRunner, on code: ToyRaft) throws -> SessionRunner {
-        let recording = try AttachRecording(runner.history, narration: runner.narration)
-        return try saved(CommandFile(recording), on: code)
+        let branches = try AttachRecording.branches(of: runner.history, narration: runner.narration)
+        return try saved(CommandFile(branches[0]), on: code)
     }
 
     private func story(of runner: SessionRunner) -> [String] {
@@ -107,6 +108,17 @@ struct CommandFileTests {
         #expect(
             notes.count == 1 && notes[0].contains("line 2") && notes[0].contains(reason), "\(notes)"
         )
+    }
+
+    @Test(
+        "a command that reaches a limit is unfinished, and one that doesn't apply is not",
+        arguments: [
+            ("run until n1.term == 9 within 50ms", true), ("step 10001", true), ("heal", false),
+        ])
+    func unfinished(line: String, isUnfinished: Bool) throws {
+        let result = try CommandFile("tick\n" + line, defaultSetup: AttachSetup())
+            .resolve(on: ToyRaft(), ignoring: [], Localizer())
+        #expect(result.unfinishedCommand == (isUnfinished ? line : nil))
     }
 
     @Test(

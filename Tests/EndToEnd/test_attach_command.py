@@ -8,7 +8,7 @@ import time
 from pathlib import Path
 
 import pytest
-from support import quoted, require, write
+from support import Program, quoted, require, write
 
 pytestmark = pytest.mark.cpu
 
@@ -90,6 +90,27 @@ def test_a_saved_failure_opens_without_the_code_and_shows_a_fix(program, folder)
     fixed = json.loads(attach(program, *python_raft(), "--replay", saved, "--json").stdout)
     assert same["departsAt"] is None
     assert fixed["departsAt"] > 0
+
+
+def test_a_replay_judges_every_branch_and_saves_the_failing_one(
+    program: Program, folder: Path
+) -> None:
+    faulty, saved = python_raft("forget-vote"), folder / "bug.raft"
+    double_vote = "timeout n3\ndeliver n3 -> n2\nrestart n2\ntimeout n1\ndeliver n1 -> n2\n"
+    lines = f'mark "start"\n{double_vote}goto "start"\ntimeout n2\n'
+    program.run("attach", *faulty, "--linear", input=lines, XDG_STATE_HOME=folder)
+    [session] = folder.glob("raftarium/recordings/*.raft")
+    replay = attach(program, *faulty, "--replay", session, "--json", "--save", saved, code=1)
+    report = json.loads(replay.stdout)
+    assert [branch["verdict"] for branch in report["branches"]] == ["none", "broken"]
+    assert report["failure"]["branch"] == "main"
+    assert "voted twice" in attach(program, *faulty, "--replay", saved, code=1).stdout
+    assert "any of the 2 branches" in attach(program, *python_raft(), "--replay", session).stdout
+
+
+def test_a_replay_that_gives_up_does_not_pass(program: Program, folder: Path) -> None:
+    script = write(folder / "commands.txt", "run until n1.term == 9 within 50ms\n")
+    assert "no verdict" in attach(program, *python_raft(), "--replay", script, code=2).stdout
 
 
 @pytest.mark.long

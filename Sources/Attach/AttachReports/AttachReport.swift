@@ -19,6 +19,8 @@ package struct AttachReport {
         var goroutines: [String] = []
         /// The part of a store that is responsible. Nil unless a trace shows it.
         var function: LabFunction?
+        /// The branch of a replayed recording on which it happened.
+        package var branch: String?
 
         /// Runs the schedule once more to learn what each command did, and why a deadlock arose.
         package init(_ found: FailingSchedule, at stage: Stage, on tree: AnswerTree) {
@@ -63,9 +65,32 @@ package struct AttachReport {
         var stepsPerSecond: Int { Int(Double(tally.stepCount) / max(cpuSeconds, 0.001)) }
     }
 
+    /// What came of replaying a list of commands, or one branch of a recording.
+    package struct Replay {
+        /// Nil for a list of commands.
+        let branch: String?
+        /// The number of the first command whose answers differ from the recorded ones.
+        package var departure: Int?
+        /// Whether the recorded branch has a failure of a rule that is still checked.
+        package var hadRecordedFailure = false
+        /// A sentence for each command that did nothing.
+        package var idleCommands: [String] = []
+        /// The first command that could not be run to its end.
+        package var unfinishedCommand: String?
+        package var hasFailed = false
+
+        package init(branch: String?) { self.branch = branch }
+
+        var verdict: Verdict {
+            if hasFailed { return .broken }
+            return unfinishedCommand == nil ? .none : .unfinished
+        }
+    }
+
     package enum Verdict: String {
         case none, broken
-        /// Nothing was found, but a layer was not built, or too few runs came to their end.
+        /// Nothing was found, but a layer was not built, too few runs came to their end, or a
+        /// replay did not.
         case unfinished
     }
 
@@ -88,12 +113,8 @@ package struct AttachReport {
     /// Those that need no other failure before them come first.
     package var failures: [Case] = []
     package var warnings: [Case] = []
-    /// For a replay: the number of the first command whose answers differ from the recorded ones.
-    package var departure: Int?
-    /// Whether the replayed recording has a failure of a rule that is still checked.
-    package var hadRecordedFailure = false
-    /// For a replay: a sentence for each command that did nothing.
-    package var idleCommands: [String] = []
+    /// Beginning with the branch on which the recorded session ended; empty for a search.
+    package var replays: [Replay] = []
     package var store: StoreOutcome?
     /// Why TinyKV's raftstore is not tested along with this layer.
     package var storeNote: String?
@@ -110,6 +131,15 @@ package struct AttachReport {
 
     package var verdict: Verdict { failures.isEmpty ? ownVerdict : .broken }
 
+    /// The replay that says most about the verdict.
+    var decidingReplay: Replay? {
+        let candidates: [Replay?] = [
+            replays.first(where: \.hasFailed), replays.first { $0.verdict == .unfinished },
+            replays.first(where: \.hadRecordedFailure), replays.first,
+        ]
+        return candidates.compactMap(\.self).first
+    }
+
     /// Whether a failure is reported with a store only because no run without one has shown it.
     func belongsToRaftPackage(_ item: Case) -> Bool {
         effort?.tally.firstAbandoned != nil && item.failing.finding.isInRaftPackage
@@ -118,7 +148,7 @@ package struct AttachReport {
     /// The verdict on the code of this layer itself.
     var ownVerdict: Verdict {
         guard failures.allSatisfy(belongsToRaftPackage) else { return .broken }
-        guard let tally = effort?.tally else { return .none }
+        guard let tally = effort?.tally else { return decidingReplay?.verdict ?? .none }
         return tally.isConclusive && probe.limit != .cutShort ? .none : .unfinished
     }
 

@@ -46,16 +46,24 @@ extension AttachReportFormatter {
     private func writeEffort(to json: inout JSONText) {
         json.field("name", report.greeting.name)
         json.field("stage", report.probe.stage.rawValue)
-        json.array("notes", of: report.notes + report.idleCommands) { $0.value($1) }
-        guard let effort = report.effort else {
-            return json.field("departsAt", ifKnown: report.departure)
-        }
+        let idleCommands = report.decidingReplay?.idleCommands ?? []
+        json.array("notes", of: report.notes + idleCommands) { $0.value($1) }
+        guard let effort = report.effort else { return writeReplays(to: &json) }
         json.field("runs", effort.tally.runCount)
         json.field("unfinishedRuns", effort.tally.unfinishedCount + effort.tally.unconfirmed.count)
         json.field("abandonedRuns", effort.tally.abandonedCount)
         json.field("steps", effort.tally.stepCount)
         json.field("cpuSeconds", raw: effort.cpuSeconds.fixed(3))
         json.field("stepsPerSecond", effort.stepsPerSecond)
+    }
+
+    private func writeReplays(to json: inout JSONText) {
+        json.field("departsAt", ifKnown: report.decidingReplay?.departure)
+        json.objects("branches", of: report.replays.filter { $0.branch != nil }) { json, replay in
+            json.text("name", replay.branch)
+            json.field("verdict", replay.verdict.rawValue)
+            json.field("departsAt", ifKnown: replay.departure)
+        }
     }
 
     private func write(_ item: AttachReport.Case, to json: inout JSONText) {
@@ -77,6 +85,7 @@ extension AttachReportFormatter {
         json.text("unfinishedStage", report.probe.unfinishedStage(behind: failing)?.rawValue)
         json.array("after", of: report.rules(before: item)) { $0.value($1) }
         json.text("lesson", narrator.lesson(for: finding))
+        if let branch = item.branch { json.field("branch", branch) }
         json.field("cluster", failing.schedule.setup.description)
         json.array("commands", of: failing.schedule.commands) { $0.value($1.description) }
         json.array("harshFaults", of: failing.harshFaults.map(\.rawValue).sorted()) { $0.value($1) }

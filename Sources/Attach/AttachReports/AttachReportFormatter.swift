@@ -47,7 +47,7 @@ package struct AttachReportFormatter: Localizing {
         }
         let heading: String =
             report.effort.map { paragraph([discovery(number, $0), reproduction(of: failure)]) }
-            ?? replaySummary
+            ?? replaySummary(of: failure)
         return ([heading] + describe(failure)).joined(separator: "\n\n")
     }
 
@@ -82,7 +82,7 @@ package struct AttachReportFormatter: Localizing {
     /// What follows the failures, or the verdict if there are none.
     package var conclusion: String? {
         guard !report.failures.isEmpty else {
-            return report.effort.map { paragraph(summary($0)) } ?? replaySummary
+            return report.effort.map { paragraph(summary($0)) } ?? replaySummary(of: nil)
         }
         var sentences: [String] = []
         if let effort = report.effort, effort.keepsGoing {
@@ -201,28 +201,40 @@ package struct AttachReportFormatter: Localizing {
         return [say("attach.ignored", ["rules": l10n.series(report.ignoredRules.sorted())])]
     }
 
-    private var replaySummary: String {
-        [replayNotes, replayVerdict].filter { !$0.isEmpty }.map(paragraph).joined(separator: "\n\n")
+    /// - Parameter failure: nil if no branch has failed.
+    private func replaySummary(of failure: AttachReport.Case?) -> String {
+        let failed = failure.flatMap { item in report.replays.first { $0.branch == item.branch } }
+        guard let replay = failed ?? report.decidingReplay else { return "" }
+        var sentences = notes(on: replay)
+        let verdict = failure.map { [replayFailure($0)] } ?? verdictWithoutFailure(replay)
+        let needsName = replay.verdict != .none || !sentences.isEmpty
+        if report.replays.count > 1, needsName, let branch = replay.branch {
+            sentences.insert(say("attach.replayedBranch", ["branch": branch]), at: 0)
+        }
+        return [sentences, verdict].filter { !$0.isEmpty }.map(paragraph).joined(separator: "\n\n")
     }
 
-    private var replayNotes: [String] {
-        var sentences = Array(report.idleCommands.prefix(10))
-        let rest = report.idleCommands.count - sentences.count
+    private func notes(on replay: AttachReport.Replay) -> [String] {
+        var sentences = Array(replay.idleCommands.prefix(10))
+        let rest = replay.idleCommands.count - sentences.count
         if rest > 0 { sentences.append(say("live.moreIdle", count: rest)) }
-        if let command = report.departure {
+        if let command = replay.departure {
             sentences.append(say("attach.departs", ["command": command]))
         }
         return sentences
     }
 
-    private var replayVerdict: [String] {
-        switch report.failures.first?.failing.schedule.commands.count {
-        case nil:
-            let cured = report.hadRecordedFailure ? [say("attach.replayCured")] : []
-            return [say("attach.replayPasses")] + cured + uncheckedRules
-        case 0?: return [say("attach.failsAtStart")]
-        case let count?: return [say("attach.replayFails", count: count)]
+    private func replayFailure(_ failure: AttachReport.Case) -> String {
+        let count = failure.failing.schedule.commands.count
+        return count == 0 ? say("attach.failsAtStart") : say("attach.replayFails", count: count)
+    }
+
+    private func verdictWithoutFailure(_ replay: AttachReport.Replay) -> [String] {
+        if let command = replay.unfinishedCommand {
+            return [say("attach.replayUnfinished", ["command": command])]
         }
+        let cured = replay.hadRecordedFailure ? [say("attach.replayCured")] : []
+        return [say("attach.replayPasses", count: report.replays.count)] + cured + uncheckedRules
     }
 
     private func describe(_ failure: AttachReport.Case) -> [String] {

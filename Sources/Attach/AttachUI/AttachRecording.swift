@@ -2,7 +2,7 @@ import AttachCore
 import Narrators
 import RaftSim
 
-/// The current branch of a recorded attached session: its commands, and the nodes' answers.
+/// One branch of a recorded attached session: its commands, and the nodes' answers.
 package struct AttachRecording {
     /// Why a script cannot be replayed.
     package enum Failure: Error {
@@ -20,16 +20,32 @@ package struct AttachRecording {
     package let otherCaptionCount: Int
     private let branch: RecordedBranch
 
-    package init(_ history: History?, narration items: [Narrated] = []) throws(Failure) {
+    package var branchName: String { branch.name }
+
+    /// All branches of a session, beginning with the one on which it ended.
+    package static func branches(of history: History?, narration items: [Narrated] = [])
+        throws(Failure) -> [AttachRecording]
+    {
         guard let history, history.world.source.isAttached else { throw .notAttached }
-        let branch = RecordedBranch(history.branch, in: history)
+        var recordings = [try AttachRecording(history.branch, in: history, narration: items)]
+        // A branch that was started before the nodes has nothing to replay.
+        for other in history.branches where other.id != history.current && other.tip.steps > 0 {
+            recordings.append(try AttachRecording(other, in: history, narration: items))
+        }
+        return recordings
+    }
+
+    private init(_ original: Branch, in history: History, narration items: [Narrated])
+        throws(Failure)
+    {
+        let branch = RecordedBranch(original, in: history)
         self.branch = branch
         guard branch.invalidStep == nil,
             case .start(let setup, let rules) = branch.entries.first?.command
         else { throw .invalidCommand(step: branch.invalidStep ?? 1) }
         schedule = Schedule(setup, commands: branch.entries.compactMap(\.command.clusterCommand))
         ignoredRules = rules
-        let onPath = history.itemsOnPath(items, on: history.branch)
+        let onPath = history.itemsOnPath(items, on: original)
         narration = Self.withoutFindings(onPath, of: branch)
             .filter(\.narration.survivesReplay).map { ScheduledNarration($0, in: branch) }
         otherCaptionCount =

@@ -103,6 +103,7 @@ final class AttachedRunner: AttachedNodes, @unchecked Sendable {
             guard let world = session.history?.world else { throw .session(.noCluster) }
             let translator = CommandTranslator(cluster: before, world: world, l10n: l10n)
             do { commands = try translator.commands(for: line) } catch {
+                if error.isOverLimit { return ([], .failed(message: error.reason)) }
                 return ([], .refused(reason: error.reason))
             }
             var reason = commands.compactMap { check.refusal(of: $0, in: before) }.first

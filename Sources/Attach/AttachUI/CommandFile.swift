@@ -13,6 +13,8 @@ package struct CommandFile {
         /// A sentence for each command that did nothing, or not what it says.
         package var notes: [String] = []
         package var narration: [ScheduledNarration] = []
+        /// The first command that the schedule lacks, or has only a part of.
+        package var unfinishedCommand: String?
     }
 
     private typealias Line = (
@@ -96,19 +98,24 @@ package struct CommandFile {
         var commandCounts = [0]
         for line in lines {
             defer { commandCounts.append(result.schedule.commands.count) }
+            let text = PrintedOutput.line(String(line.text.drop(while: \.isWhitespace)), limit: 60)
             guard session.history != nil, !session.hasStoppingFinding else {
-                // Keep the commands that need no cluster, for a build that gets further.
-                guard case .own(let text) = line.command else { continue }
-                var parser = ScheduleParser(text, nodeCount: setup.nodeCount)
-                if let command = try? parser.command() { result.schedule.commands.append(command) }
+                // Keep the commands that need no cluster, for a run that gets further.
+                if let command = commandWithoutCluster(line.command) {
+                    result.schedule.commands.append(command)
+                } else {
+                    result.unfinishedCommand = result.unfinishedCommand ?? text
+                }
                 continue
             }
             let (commands, outcome) = runner.resolve(
                 line.command, namesTimeLimit: line.namesTimeLimit, in: &session, l10n)
             result.schedule.commands += commands
+            if case .failed = outcome {
+                result.unfinishedCommand = result.unfinishedCommand ?? text
+            }
             guard var reason = outcome.problem else { continue }
             if reason.hasSuffix(".") { reason.removeLast() }
-            let text = PrintedOutput.line(String(line.text.drop(while: \.isWhitespace)), limit: 60)
             result.notes.append(
                 l10n.say(
                     isRecorded ? "live.idleCommand" : "live.idleLine",
@@ -119,6 +126,13 @@ package struct CommandFile {
             result.narration.append(item)
         }
         return result
+    }
+
+    /// - Returns: nil if the line's meaning depends on the cluster's state.
+    private func commandWithoutCluster(_ line: AttachedLine) -> ClusterCommand? {
+        guard case .own(let text) = line else { return nil }
+        var parser = ScheduleParser(text, nodeCount: setup.nodeCount)
+        return try? parser.command()
     }
 }
 

@@ -4,7 +4,11 @@ import Narrators
 import RaftSim
 
 /// Why something that the user has typed does not apply.
-struct Refusal: Error { let reason: String }
+struct Refusal: Error {
+    let reason: String
+    /// Whether it does apply, but asks for more than one command may do.
+    var isOverLimit = false
+}
 
 /// Turns script commands into commands for an attached cluster, or says why they don't apply.
 struct CommandTranslator: Localizing {
@@ -50,9 +54,11 @@ struct CommandTranslator: Localizing {
 
     private func commands(for command: Command) throws(Refusal) -> [ClusterCommand] {
         switch command {
-        case .step(let count, .event): return Array(repeating: .step, count: min(count, 10_000))
-        case .step(let count, .tick): return run(for: min(count, 1_000_000) * cluster.greeting.tick)
-        case .run(let span): return run(for: Int(span.microseconds / 1_000))
+        case .step(let count, .event):
+            return Array(repeating: .step, count: try checked(count, atMost: 10_000))
+        case .step(let count, .tick):
+            return try run(for: checked(count, atMost: 1_000_000) * cluster.greeting.tick)
+        case .run(let span): return try run(for: Int(span.microseconds / 1_000))
         case .propose(let reference, let proposed, _):
             let entry = Entry(index: 1, term: 1, payload: proposed.payload)
             let text =
@@ -66,7 +72,7 @@ struct CommandTranslator: Localizing {
             return world.resolve(nodes).intersection(world.runningNodes)
                 .filter { world.state(of: $0).role != .leader }.map { .timeout($0) }
         case .tick(let reference, let count):
-            return [.tick(try node(reference), count: min(count, 60_000))]
+            return [.tick(try node(reference), count: try checked(count, atMost: 60_000))]
         case .crash(let reference, _, _): return [.crash(try node(reference))]
         case .restart(let reference): return [.restart(try node(reference))]
         case .snapshot(let reference, nil): return [.compact(try node(reference))]
@@ -94,9 +100,21 @@ struct CommandTranslator: Localizing {
         }
     }
 
+    private func checked(_ count: Int, atMost limit: Int) throws(Refusal) -> Int {
+        guard count <= limit else {
+            throw Refusal(reason: say("live.tooMany", ["limit": limit]), isOverLimit: true)
+        }
+        return count
+    }
+
     /// Commands that let time pass, each for no longer than a schedule allows.
-    private func run(for milliseconds: Int) -> [ClusterCommand] {
-        let (all, most) = (min(max(milliseconds, 1), 3_600_000), ScheduleParser.longestWait)
+    private func run(for milliseconds: Int) throws(Refusal) -> [ClusterCommand] {
+        let limit = 3_600_000
+        guard milliseconds <= limit else {
+            let span = Duration.milliseconds(limit)
+            throw Refusal(reason: say("live.tooFar", ["span": span]), isOverLimit: true)
+        }
+        let (all, most) = (max(milliseconds, 1), ScheduleParser.longestWait)
         return stride(from: 0, to: all, by: most).map {
             .run(milliseconds: min(most, all - $0), among: [])
         }

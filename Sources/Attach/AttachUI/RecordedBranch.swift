@@ -44,8 +44,6 @@ struct RecordedBranch {
     let forkStep: Int
     /// The findings, oldest first.
     let findings: [ObservedMisstep]
-    /// The finding that has stopped the cluster at the tip.
-    let stoppingFinding: ObservedMisstep?
     private(set) var entries: [Entry] = []
     /// The first step whose command is not valid, in a recording that was edited.
     private(set) var invalidStep: Int?
@@ -55,7 +53,6 @@ struct RecordedBranch {
         parent = branch.parent.flatMap(history.branch)?.name
         let world = history.world(at: Place(branch: branch.id, moves: branch.tip.moves))
         findings = world?.missteps ?? []
-        stoppingFinding = world?.stoppingFinding
         for number in stride(from: 1, through: branch.tip.steps, by: 1) {
             let text = world?.logLine(ofStep: number)?.text ?? ""
             add(RecordedStep(text, number: number), world?.nodes.count ?? 0)
@@ -93,6 +90,9 @@ struct RecordedBranch {
         }
         return nil
     }
+
+    /// The last finding that is not a warning.
+    var lastFailure: ObservedMisstep? { findings.last { !$0.isDoubtful } }
 
     /// The step of the last failure.
     var failingStep: Int? {

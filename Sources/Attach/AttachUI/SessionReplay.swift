@@ -8,9 +8,9 @@ struct SessionReplay {
     typealias Result = (runner: SessionRunner, verdict: [String], isCutShort: Bool)
 
     private let branches: [RecordedBranch]
-    /// The branch that is judged, and whether the cursor was on another one.
+    /// The branch whose finding the user has been working on, or else the one with the cursor.
     private let current: Int
-    private let hasSwitched: Bool
+    private let cursorBranch: BranchID
     private let cursorStep: Int
     private let narration: [Narrated]
 
@@ -24,7 +24,7 @@ struct SessionReplay {
         self.branches = branches
         current = branches.firstIndex { $0.id == judged ?? history.current } ?? 0
         cursorStep = branches[current].failingStep ?? history.stepCount
-        hasSwitched = branches[current].id != history.current
+        cursorBranch = history.current
         narration = runner.narration.filter(\.narration.survivesReplay)
     }
 
@@ -59,35 +59,52 @@ struct SessionReplay {
             }
             replayed.append(new)
         }
-        let (old, new) = (branches[current], replayed[current])
+        // A fix doesn't count while any branch fails.
+        let failing = replayed.indices.filter { replayed[$0].failingStep != nil }
+        let shown = failing.contains(current) ? current : failing.first ?? current
+        let (old, new) = (branches[shown], replayed[shown])
         try runner.require(.branch(.switchBranch(new.name)))
-        let failure = old.failingStep == nil ? nil : new.failingStep
+        let keepsCursor = shown == current && old.failingStep == nil
+        let failure = keepsCursor ? nil : new.failingStep
         runner.history?.go(toStep: failure ?? new.step(like: cursorStep, of: old))
-        let short = zip(branches, replayed).first { $1.entries.count < $0.entries.count }?.1
-        var (lines, isGone) = verdict(on: new, cutShort: short, l10n)
-        if hasSwitched { lines.append(l10n.say("live.onBranch", ["branch": new.name])) }
-        if let sentence = departure(of: new, in: runner.history, l10n) { lines.append(sentence) }
-        if short != nil { lines.append(l10n.say("live.cutShort", ["key": l10n.key(.rebuild)])) }
+        let isCutShort = zip(branches, replayed).contains { $1.entries.count < $0.entries.count }
+        var (lines, isGone) = verdict(on: new, after: old, l10n)
+        if old.id != cursorBranch { lines.append(l10n.say("live.onBranch", ["branch": new.name])) }
+        lines += otherFailures(in: replayed, than: new, l10n)
+        if let sentence = departure(of: new, from: old, in: runner.history, l10n) {
+            lines.append(sentence)
+        }
+        if isCutShort { lines.append(l10n.say("live.cutShort", ["key": l10n.key(.rebuild)])) }
         if isGone { lines.append(l10n.say("live.fuzzAgain", ["arguments": arguments])) }
-        return (runner, lines, short != nil)
+        return (runner, lines, isCutShort)
     }
 
-    /// Says what became of the finding.
-    private func verdict(on new: RecordedBranch, cutShort short: RecordedBranch?, _ l10n: Localizer)
+    /// A sentence for each rule that is violated only on other branches than the shown one.
+    private func otherFailures(
+        in replayed: [RecordedBranch], than shown: RecordedBranch, _ l10n: Localizer
+    ) -> [String] {
+        var named = Set(shown.findings.map(\.name))
+        return replayed.compactMap { branch in
+            guard let failure = branch.lastFailure, named.insert(failure.name).inserted else {
+                return nil
+            }
+            return l10n.say("live.failsToo", ["branch": branch.name, "finding": failure.says])
+        }
+    }
+
+    /// Says what became of a branch's finding.
+    private func verdict(on new: RecordedBranch, after old: RecordedBranch, _ l10n: Localizer)
         -> (lines: [String], isGone: Bool)
     {
-        let old = branches[current]
-        let wanted = old.findings.last { !$0.isDoubtful } ?? old.findings.last
+        let wanted = old.lastFailure ?? old.findings.last
         let known = Set(old.findings.map(\.name))
         let same = new.findings.last { $0.name == wanted?.name }
         let other = new.findings.last { !known.contains($0.name) && !$0.isDoubtful }
-        // Nothing is known about what would have followed a finding that stopped the replay.
-        let candidates: [ObservedMisstep?] = [
-            same, other, new.stoppingFinding, short?.stoppingFinding,
-        ]
+        // An earlier failure may remain, and hide what would have followed it.
+        let candidates: [ObservedMisstep?] = [same, other, new.lastFailure]
         var named: Set<String> = []
         let found = candidates.compactMap(\.self).filter { named.insert($0.name).inserted }
-        if found.isEmpty, short == nil {
+        if found.isEmpty {
             let gone = wanted.map { l10n.say("live.gone", ["finding": $0.says]) }
             return ([gone ?? l10n.say("live.noFinding")], gone != nil)
         }
@@ -101,12 +118,10 @@ struct SessionReplay {
 
     /// Says where the new run differs from the old one. Finding no difference doesn't mean that
     /// there is none, because most of a node's fields are not compared.
-    private func departure(of new: RecordedBranch, in history: History?, _ l10n: Localizer)
-        -> String?
-    {
-        guard let found = new.departure(from: branches[current]), var history else {
-            return nil
-        }
+    private func departure(
+        of new: RecordedBranch, from old: RecordedBranch, in history: History?, _ l10n: Localizer
+    ) -> String? {
+        guard let found = new.departure(from: old), var history else { return nil }
         history.go(toStep: found.step)
         let time = l10n.time(history.world.now)
         switch new.entries[found.entry].command {

@@ -23,7 +23,7 @@ struct AttachReporter {
         _ script: AttachScript?
     ) {
         (self.options, self.script) = (options, script)
-        rules = options.ignoredRules.union(script?.recording?.ignoredRules ?? [])
+        rules = options.ignoredRules.union(script?.branches.first?.ignoredRules ?? [])
         next = script == nil && options.layer == nil ? target.store : nil
         if next != nil { attachment.storeNote = say("cli.attach.store.next") }
         if attachment.adapter.greeting.hasStore, !attachment.hasOwnAdapter {
@@ -145,8 +145,8 @@ struct AttachReporter {
         guard let text else { throw reportError(say("cli.attach.tooLongToSave")) }
         try save(text, to: file, note: say("cli.attach.saved", ["file": file]))
         if options.source { printError(say("cli.attach.hasSource")) }
-        if let count = script?.recording?.otherCaptionCount, count > 0 {
-            printError(say("cli.attach.otherBranches", count: count))
+        if layer.run.otherCaptionCount > 0 {
+            printError(say("cli.attach.otherBranches", count: layer.run.otherCaptionCount))
         }
     }
 

@@ -21,8 +21,10 @@ struct AttachRun {
     var report: AttachReport
     /// The run that is worth saving or opening: the failure, the replayed script, or a warning.
     private(set) var schedule: Schedule?
-    /// The title, marks and captions of the replayed script.
+    /// The title, marks and captions of that run, if it was replayed.
     private(set) var narration: [ScheduledNarration] = []
+    /// How many captions of a replayed recording are only on other branches than that run.
+    private(set) var otherCaptionCount = 0
 
     let attachment: Attachment
     private let ignoredRules: Set<String>
@@ -148,31 +150,60 @@ struct AttachRun {
         return traced
     }
 
-    /// Runs a script's commands up to the first failure.
+    /// Runs a list of commands, or every branch of a recording, each up to its first failure.
     mutating func replay(_ script: AttachScript) throws {
         show(formatter.introduction)
+        var findings: [AttachReport.Case] = []
+        if script.branches.isEmpty {
+            findings = try replay(script.commands(defaultSetup: attachment.setup), of: nil)
+        }
+        for branch in script.branches { findings += try replay(CommandFile(branch), of: branch) }
+        // Branches that share their past also share its findings.
+        for item in findings where !item.failing.finding.isWarning && isNew(item.failing) {
+            try add(item)
+        }
+        show(formatter.conclusion)
+        for item in findings where item.failing.finding.isWarning {
+            let isKnown = report.warnings.contains {
+                $0.failing.finding.isLike(item.failing.finding)
+            }
+            if !isKnown { add(warning: item) }
+        }
+    }
+
+    /// Runs commands on new nodes. It keeps the first run that fails, or else the first run.
+    /// - Returns: the failure, if there is one, and the warnings.
+    private mutating func replay(_ file: CommandFile, of recording: AttachRecording?) throws
+        -> [AttachReport.Case]
+    {
         let (adapter, tree) = (attachment.adapter, AnswerTree(attachment.adapter))
-        var result = try script.schedule(
-            on: adapter, defaultSetup: attachment.setup, ignoring: ignoredRules)
-        report.departure = script.recording?.departure(on: adapter, ignoring: ignoredRules)
+        let result = file.resolve(on: adapter, ignoring: ignoredRules, l10n)
+        var replay = AttachReport.Replay(branch: recording?.branchName)
+        replay.idleCommands = result.notes
+        replay.unfinishedCommand = result.unfinishedCommand
+        replay.departure = recording?.departure(on: adapter, ignoring: ignoredRules)
+        replay.hadRecordedFailure = recording?.hasFailure(ignoring: ignoredRules) == true
         // The runs so far must not affect the verdict.
         adapter.stop()
+        var run = result.schedule
         var cluster = AttachedCluster(
-            result.schedule.setup, on: tree, ignoring: ignoredRules, recordsEvents: true)
-        result.schedule.commands = Array(
-            result.schedule.commands.prefix(cluster.run(result.schedule.commands)))
-        let schedule = result.schedule
-        report.idleCommands = result.notes
-        report.hadRecordedFailure = script.recording?.hasFailure(ignoring: ignoredRules) == true
-        func describe(_ finding: AttachFinding) -> AttachReport.Case {
-            AttachReport.Case(
-                FailingSchedule(schedule, finding, in: cluster), at: report.probe.stage, on: tree)
-        }
+            run.setup, on: tree, ignoring: ignoredRules, recordsEvents: true)
+        run.commands = Array(run.commands.prefix(cluster.run(run.commands)))
         try attachment.checkAdapter()
-        if let failure = cluster.failure { try add(describe(failure)) }
-        show(formatter.conclusion)
-        for warning in cluster.warnings { add(warning: describe(warning)) }
-        self.schedule = schedule
-        narration = result.narration
+        replay.hasFailed = cluster.failure != nil
+        let isFirstFailure = replay.hasFailed && !report.replays.contains(where: \.hasFailed)
+        if report.replays.isEmpty || isFirstFailure {
+            schedule = run
+            narration = result.narration
+            otherCaptionCount = recording?.otherCaptionCount ?? 0
+        }
+        report.replays.append(replay)
+        let findings: [AttachFinding] = [cluster.failure].compactMap(\.self) + cluster.warnings
+        return findings.map { [stage = report.probe.stage] finding in
+            let failing = FailingSchedule(run, finding, in: cluster)
+            var item = AttachReport.Case(failing, at: stage, on: tree)
+            item.branch = recording?.branchName
+            return item
+        }
     }
 }

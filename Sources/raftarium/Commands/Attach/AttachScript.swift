@@ -8,8 +8,8 @@ import RaftSim
 struct AttachScript {
     private let name: String
     private let text: String
-    /// Nil if the file is a list of commands.
-    private(set) var recording: AttachRecording?
+    /// Beginning with the one on which the session ended; empty if the file is a list of commands.
+    private(set) var branches: [AttachRecording] = []
     /// Whether its `cluster` line asks for the raftstore.
     private(set) var hasStore = false
 
@@ -20,19 +20,21 @@ struct AttachScript {
         let bytes = try ScriptFile.bytes(of: path)
         text = String(String(decoding: bytes, as: UTF8.self).drop { $0 == "\u{FEFF}" })
         let first = text.split(whereSeparator: \.isNewline).first { !$0.hasPrefix("#") }
-        if first?.hasPrefix("raftarium ") == true { recording = try read(bytes) }
+        if first?.hasPrefix("raftarium ") == true { branches = try read(bytes) }
         // Report mistakes before the build, which takes a while.
-        hasStore = try (recording?.schedule.setup ?? commands(defaultSetup: AttachSetup()).setup)
-            .hasStore
+        let recordedSetup = branches.first?.schedule.setup
+        hasStore = try (recordedSetup ?? commands(defaultSetup: AttachSetup()).setup).hasStore
     }
 
-    private func read(_ bytes: [UInt8]) throws -> AttachRecording {
+    private func read(_ bytes: [UInt8]) throws -> [AttachRecording] {
         // Exit code 1 would mean that the user's code has failed.
         guard let walkthrough = try? ScriptSource(name: name, text: bytes).run() else {
             throw ExitCode(2)
         }
         let runner: SessionRunner = walkthrough.runner
-        do { return try AttachRecording(runner.history, narration: runner.narration) } catch {
+        do {
+            return try AttachRecording.branches(of: runner.history, narration: runner.narration)
+        } catch {
             switch error {
             case .notAttached: throw reportError(say("cli.attach.notAttached", ["file": name]))
             case .invalidCommand(let step):
@@ -41,17 +43,9 @@ struct AttachScript {
         }
     }
 
+    /// The commands of a file that is not a recording.
     /// - Throws: `ExitCode(2)` after printing the error.
-    func schedule(
-        on adapter: any Adapter, defaultSetup setup: AttachSetup, ignoring rules: Set<String>
-    )
-        throws -> CommandFile.Result
-    {
-        try (recording.map { CommandFile($0) } ?? commands(defaultSetup: setup))
-            .resolve(on: adapter, ignoring: rules, l10n)
-    }
-
-    private func commands(defaultSetup setup: AttachSetup) throws -> CommandFile {
+    func commands(defaultSetup setup: AttachSetup) throws -> CommandFile {
         do {
             return try CommandFile(text, defaultSetup: setup)
         } catch {
