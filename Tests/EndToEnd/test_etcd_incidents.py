@@ -245,7 +245,9 @@ def live_report(program, cluster):
 
 
 def assert_report_matches(program, cluster, live_text, tolerance):
-    report = json.loads(program.output("explain", "--json", *cluster.logs).splitlines()[0])
+    result = program.run("explain", "--json", *cluster.logs)
+    report = json.loads(result.stdout.splitlines()[0])
+    assert result.code == (1 if report["verdict"] == "broken" else 0), result
     [incident] = report["incidents"]
     events = incident["story"] + [gap["cause"] for gap in incident["gaps"]]
     for action in cluster.actions:

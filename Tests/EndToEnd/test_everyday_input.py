@@ -200,8 +200,8 @@ def test_compressed_log_is_read_from_a_file_or_a_pipe(program, folder, compress)
     write(folder / "run.log", "".join(LOG_LINES))
     compressed = subprocess.check_output([*compress.split(), "run.log"], cwd=folder)
     file = write(folder / "compressed", compressed)
-    assert FINDING_IN_LINE_4 in program.output("explain", file)
-    assert FINDING_IN_LINE_4 in program.output("explain", "-", input=compressed)
+    assert FINDING_IN_LINE_4 in program.run("explain", file).stdout
+    assert FINDING_IN_LINE_4 in program.run("explain", "-", input=compressed).stdout
 
     without_tool = program.run("explain", file, PATH="/nowhere")
     assert without_tool.code == 2
@@ -256,7 +256,8 @@ def test_the_grading_table_aligns_file_names_with_wide_characters(program, folde
 def test_utf16_log_has_the_same_line_numbers(program, folder, encoding):
     # One of the two bytes of this character is a line feed.
     text = "\ufeff# 上 上\n" + "".join(LOG_LINES)
-    assert "on line 5:" in program.output("explain", write(folder / "a.log", text.encode(encoding)))
+    log = write(folder / "a.log", text.encode(encoding))
+    assert "on line 5:" in program.run("explain", log).stdout
 
 
 @pytest.mark.parametrize("subcommand", ["run", "explain"])

@@ -204,11 +204,12 @@ package struct IncidentScreen: Localizing {
             ]
         } else {
             let title = isAtMark ? nil : event.map(narrator.sentence)
-            blocks = [
-                .paragraph(title ?? narrator.answer(mark.map { marks[$0] })), .rows(reasons),
-                report.verdict,
-            ]
-            if case .answer(let text) = report.verdict { blocks[2] = .paragraph(text) }
+            blocks = [.paragraph(title ?? narrator.answer(mark.map { marks[$0] })), .rows(reasons)]
+            let verdict = report.verdict(isWhole: false).map { block -> IncidentReport.Block in
+                guard case .answer(let text) = block else { return block }
+                return .paragraph(text)
+            }
+            blocks.insert(contentsOf: verdict, at: report.isBroken ? 0 : blocks.count)
             blocks += report.messageExplanations
         }
         return IncidentText.text(of: blocks, columns: min(100, size.width - 2)).split(

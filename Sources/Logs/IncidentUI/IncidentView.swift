@@ -77,16 +77,19 @@ struct IncidentView: View, Localizing {
             StyledLine(" \(badge) ", .hintKey, [.bold, .reversed]).render(
                 in: rect.row(row).suffix(columns: TextMetrics.width(badge) + 3), on: &buffer)
         }
-        let isBroken = screen.report.isBroken
-        let isSuspicious = !isBroken && screen.report.checked?.cause != nil
         var line = StyledLine(" \(narrator.system)   ", .text, .bold)
         line.append(
-            isSuspicious
-                ? say("seen.suspicious")
-                : say(isBroken ? "incident.screen.broken" : "incident.screen.fine"),
-            isBroken || isSuspicious ? .invariantBroken : .invariantOK, .bold)
+            alarm ?? say("incident.screen.fine"), alarm == nil ? .invariantOK : .invariantBroken,
+            .bold)
         line.append("   " + (narrator.total ?? ""))
         line.render(in: rect.row(2), on: &buffer)
+    }
+
+    /// The verdict in a few words; nil if all is well.
+    private var alarm: String? {
+        if screen.report.isBroken { return say("incident.screen.broken") }
+        if screen.report.checked?.cause != nil { return say("seen.suspicious") }
+        return screen.report.isUnfinished ? say("incident.screen.unfinished") : nil
     }
 
     // MARK: Bands

@@ -3,7 +3,7 @@
 
 /// Reads the log of a user's own cluster, line by line, and checks every run in it.
 ///
-/// It makes one pass. Memory grows with the number of runs, but not with their length.
+/// It makes one pass. Memory grows with the number of runs, terms, and applied entries.
 package struct LogReader {
     private var names = ServerNames()
     /// The fields of the current line. Their storage is reused for the next line.
@@ -26,6 +26,8 @@ package struct LogReader {
     private var worst: RunReport?
     /// The viewable part of the worst run; nil if none is kept.
     package private(set) var window: RunWindow?
+    /// The first one in any run.
+    private var exceededLimit: ExceededLimit?
     private let keepsRun: Bool
     /// A filter that gets each free-text line with its number and file, and returns what to check.
     package var lineFilter: ((ArraySlice<UInt8>, Int, String?) -> ArraySlice<UInt8>?)?
@@ -34,6 +36,9 @@ package struct LogReader {
     private struct RunState {
         /// The name of the test or group of servers, if lines of several are mixed.
         var name: String?
+        /// The servers of a Raft group. A checker's size goes by its highest server number, and a
+        /// store has other peers in each of its many groups, so each group numbers its own.
+        var groupNames: ServerNames?
         var checker = TraceChecker()
         /// The run without the lines whose meaning was guessed; nil until there is such a line.
         var withoutGuesses: TraceChecker?
@@ -59,6 +64,11 @@ package struct LogReader {
             return false
         }
 
+        /// The number by which this run's checker knows a server of the log.
+        mutating func number(of server: ServerID, in names: ServerNames) -> ServerID {
+            groupNames?.server(named: names.names[server]) ?? server
+        }
+
         mutating func process(_ event: ObservedEvent, _ text: ArraySlice<UInt8>, isGuess: Bool) {
             if isGuess {
                 withoutGuesses = withoutGuesses ?? checker
@@ -77,7 +87,7 @@ package struct LogReader {
                 run.resolveAllPending()
                 proven?.resolveAllPending()
             }
-            return run.report(names, tester, proven: proven)
+            return run.report(groupNames?.names ?? names, tester, proven: proven)
         }
 
         /// Records the event that the checker has just processed.
@@ -89,8 +99,17 @@ package struct LogReader {
             }
         }
 
-        init(_ name: String? = nil, keepsRun: Bool) {
+        /// Whether there is anything to report about its servers.
+        var hasLines: Bool { checker.eventCount > 0 || checker.completeness.exceededLimit != nil }
+
+        /// An empty run of the same test or group.
+        var successor: RunState {
+            RunState(name, isGroup: groupNames != nil, keepsRun: recorder != nil)
+        }
+
+        init(_ name: String? = nil, isGroup: Bool = false, keepsRun: Bool) {
             self.name = name
+            if isGroup { groupNames = ServerNames() }
             if keepsRun { recorder = RunExcerptRecorder() }
         }
     }
@@ -163,12 +182,16 @@ package struct LogReader {
     }
 
     /// Switches to the run of another test or group.
-    private mutating func switchRun(of name: String?) {
+    private mutating func switchRun(of name: String?, isGroup: Bool = false) {
         guard name != current.name else { return }
-        if current.checker.eventCount > 0 || current.tester.hasOutput {
+        if current.hasLines || current.tester.hasOutput {
+            // The line would keep its whole read buffer in memory.
+            current.checker.text = []
             others[current.name ?? ""] = current
         }
-        current = others.removeValue(forKey: name ?? "") ?? RunState(name, keepsRun: keepsRun)
+        current =
+            others.removeValue(forKey: name ?? "")
+            ?? RunState(name, isGroup: isGroup, keepsRun: keepsRun)
     }
 
     private mutating func process(_ line: LogLineSplitter.Line, _ fields: LineFields) {
@@ -182,6 +205,9 @@ package struct LogReader {
         if let event = trace.read(fields, line, &names) {
             process(event, line)
             if let limits = trace.limitsBesideSize(fields, of: event) { process(limits, line) }
+            if line.isCut, line.bytes.count >= LogLineSplitter.lineLimit {
+                current.checker.noteLimit(.longLine)
+            }
         } else if let (first, second) = trace.tornLines.split(fields) {
             // The first line counts as cut, because we can't be sure where it ends.
             for (bytes, isCut) in [(first, true), (second, line.isCut)] {
@@ -192,6 +218,9 @@ package struct LogReader {
         } else if trace.tornLines.isTorn {
             current.checker.completeness.note(LogGap(kind: .torn, line: line.number))
             current.recorder?.note(line)
+            if fields.hasHighServerNumber {
+                current.checker.noteLimit(.serverNumber, line: line.number)
+            }
         } else if let output = TesterLine(fields) {
             note(output, at: line.number)
         } else if let count = LogGap.suppressed(in: line.bytes) {
@@ -221,6 +250,7 @@ package struct LogReader {
             let completeness = current.checker.completeness
             current.checker = TraceChecker(name: current.checker.name)
             current.checker.completeness = completeness
+            current.groupNames = nil
             (current.withoutGuesses, current.isBetweenTests) = (nil, false)
             current.checker.text = line.bytes
             current.checker.file = file
@@ -245,15 +275,20 @@ package struct LogReader {
         guard let meaning = freeText.read(fields, line, isServerLog: &current.isServerLog, &names)
         else { return shapes.note(line.bytes) }
         shapes.readCount += 1
-        if let campaign = meaning.campaign { current.checker.noteCampaign(campaign) }
-        guard !meaning.events.isEmpty else { return }
+        guard meaning.campaign != nil || !meaning.events.isEmpty else { return }
         let isServerLog = current.isServerLog
-        if meaning.group != current.name, meaning.group != nil || !others.isEmpty {
-            switchRun(of: meaning.group)
+        let leavesGroups = !others.isEmpty && !meaning.events.isEmpty
+        if meaning.group != current.name, meaning.group != nil || leavesGroups {
+            switchRun(of: meaning.group, isGroup: meaning.group != nil)
             current.isServerLog = isServerLog
             current.checker.text = line.bytes
             current.checker.file = file
         }
+        if let campaign = meaning.campaign {
+            let server = current.number(of: campaign.server, in: names)
+            current.checker.noteCampaign((server, campaign.term))
+        }
+        guard !meaning.events.isEmpty else { return }
         let isAfterTest = current.tester.hasEnded && !current.tester.isAnnounced
         if isAfterTest || current.isOver(before: meaning.events, in: file) {
             finishRun()
@@ -266,7 +301,8 @@ package struct LogReader {
         let time =
             meaning.events[0].location.time ?? TimeOfDay.milliseconds(in: line.bytes.prefix(80))
             ?? (fields.count > 2 ? fields[0].decimal : nil)
-        for var event in meaning.events {
+        for logged in meaning.events {
+            var event = logged.renumbered { current.number(of: $0, in: names) }
             event.location.time = time
             current.process(event, line.bytes, isGuess: meaning.isGuess)
         }
@@ -277,7 +313,7 @@ package struct LogReader {
         switch output {
         case .title where current.isBetweenTests:
             // Without `go test -v`, free text from the old and the new servers is mixed here.
-            current = RunState(current.name, keepsRun: keepsRun)
+            current = current.successor
         case .title: if hasRun && current.tester.hasTitle || current.tester.hasEnded { finishRun() }
         case .begins: if hasRun || current.tester.hasEnded { finishRun() }
         case .failed, .passed, .failureMessage, .frame: return current.tester.note(output, at: line)
@@ -302,6 +338,30 @@ package struct LogReader {
             unit: earlier.flatMap { $0.unit.isKnown ? $0.unit : nil } ?? current.checker.unit)
     }
 
+    /// Finishes all open runs, unless a folder's files are one member's part of a cluster's logs.
+    package mutating func finishFolder(of files: Set<String>) {
+        var wholeCount = 0
+        var partCount = 0
+        for run in [current] + others.values {
+            let writerCount = run.writers.values.count(where: files.contains)
+            let leadsAlone = !run.checker.leaders.isEmpty && run.checker.serverCount == 1
+            if writerCount == 1, !leadsAlone {
+                partCount += 1
+            } else if writerCount > 0 {
+                wholeCount += 1
+            }
+        }
+        // In a few groups, a store may have had several peers, or a cluster only one that logged.
+        if wholeCount > partCount { finish() }
+    }
+
+    /// Notes a limit that the files themselves have exceeded. Call it after `finish`.
+    package mutating func note(_ limit: ExceededLimit) {
+        if reports.isEmpty { reports = [RunReport()] }
+        reports[reports.count - 1].note(limit)
+        window?.report.note(limit)
+    }
+
     /// Finishes all open runs.
     package mutating func finish() {
         finishRun()
@@ -316,8 +376,8 @@ package struct LogReader {
     private mutating func finishRun() {
         let ended = current
         let (run, name, tester) = (ended.checker, ended.name, ended.tester)
-        current = RunState(name, keepsRun: keepsRun)
-        guard run.eventCount > 0 || tester.failure != nil || tester.hasEnded else { return }
+        current = ended.successor
+        guard ended.hasLines || tester.failure != nil || tester.hasEnded else { return }
         var report = ended.report(names.names, isSettled: true)
         if report.isMisread { shapes.isMisread = true }
         report.name = report.name ?? name
@@ -330,6 +390,22 @@ package struct LogReader {
             window.map({ report.isWorse(than: $0.report) }) ?? true
         {
             window = RunWindow(recorder.excerpt(around: report.cause), report, unit: run.unit)
+        }
+        exceededLimit = exceededLimit ?? report.exceededLimit
+        window?.report.note(exceededLimit)
+    }
+}
+
+extension LineFields {
+    /// Whether this would be a trace line, if a server's number weren't above 999.
+    fileprivate var hasHighServerNumber: Bool {
+        guard TraceReader.head(of: self) != nil else { return false }
+        let words = indices.flatMap { self[$0].split(separator: UInt8(ascii: ">")) }
+        return words.contains { word in
+            guard word.first == UInt8(ascii: "S"), let number = word.dropFirst().number else {
+                return false
+            }
+            return number > 999
         }
     }
 }

@@ -23,7 +23,7 @@ final class LogFile {
     /// The name of the program needed to unpack the file, if it is not installed.
     private var missingProgram: String?
     /// Whether a compressed file is cut off.
-    private var isDamaged = false
+    private(set) var isDamaged = false
 
     /// - Throws: `ExitCode(2)` after printing the error.
     init(_ path: String) throws {

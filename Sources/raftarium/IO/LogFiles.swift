@@ -33,7 +33,10 @@ struct LogFiles {
     /// Called repeatedly while a pipe has nothing to read.
     var whileWaiting: ((Int) -> Void)?
 
-    /// More logs than this are not one cluster, and may be too many to keep open at once.
+    /// The first compressed file that ended early.
+    private var damagedFile: String?
+
+    /// More logs than this may be too many to keep open at once.
     private static let maxOpenFiles = 63
 
     init(_ paths: [String]) { logs = LogRotation.logs(of: paths) }
@@ -45,10 +48,32 @@ struct LogFiles {
 
     func cluster(of report: Int) -> Cluster? { clusters.first { $0.reports.contains(report) } }
 
+    /// The verdict on all runs, with each line that it cites traced to its file.
+    func worst(of reports: [RunReport]) throws -> RunReport? {
+        let cited: Set<Int?> = [
+            RunReport.worst(among: reports), reports.firstIndex { $0.exceededLimit != nil },
+        ]
+        return RunReport.worst(of: try located(reports) { cited.contains($0) })
+    }
+
+    /// The reports, with the lines of those at some indexes traced to their files.
+    func located(_ reports: [RunReport], where isWanted: (Int) -> Bool = { _ in true }) throws
+        -> [RunReport]
+    {
+        var located = reports
+        for index in reports.indices where isWanted(index) {
+            located[index].locate(at: try origins(of: reports[index], at: index))
+        }
+        return located
+    }
+
     /// The file and the line of each of a report's lines, if it was read from several files.
-    func origins(of report: RunReport, at index: Int) throws -> [Int: (file: String, line: Int)] {
+    private func origins(of report: RunReport, at index: Int) throws
+        -> [Int: (file: String, line: Int)]
+    {
         var inLogs = try cluster(of: index)?.origins(of: report.lines) ?? [:]
-        let log: String = report.cause?.file ?? logs.first?.last ?? ""
+        let citedFile: String? = report.cause?.file ?? report.exceededLimit?.file
+        let log: String = citedFile ?? logs.first?.last ?? ""
         if inLogs.isEmpty, rotatedParts.isRotated(log) {
             for line in report.lines { inLogs[line] = (log, line) }
         }
@@ -60,38 +85,64 @@ struct LogFiles {
 
     /// Feeds all logs to `reader`.
     mutating func read(into reader: inout LogReader) throws {
-        guard logs.count <= LogFiles.maxOpenFiles else {
-            for log in logs {
-                var lines = try OpenLog(log)
-                reader.read(&lines.lines, of: lines.name)
-                try finish(lines)
+        if logs.count <= LogFiles.maxOpenFiles {
+            try read(logs, into: &reader)
+        } else {
+            for indexes in LogFiles.folders(of: logs) {
+                let folder = indexes.map { logs[$0] }
+                let batches = try mustBeReadTogether(folder) ? [folder] : folder.map { [$0] }
+                for batch in batches { try read(batch, into: &reader) }
+                reader.finishFolder(of: LogFiles.names(of: folder))
             }
-            return reader.finish()
         }
-        var open = try logs.map { try OpenLog($0) }
+        reader.finish()
+        if let damagedFile { reader.note(ExceededLimit(.damagedFile, file: damagedFile)) }
+    }
+
+    /// Whether a folder's logs can be the traces of one cluster, with a file for each server.
+    private func mustBeReadTogether(_ folder: [[String]]) throws -> Bool {
+        guard folder.count > LogFiles.maxOpenFiles else { return true }
+        guard canBeReadAgain else { return false }
+        var lines = try folder.prefix(LogFiles.maxOpenFiles).map { try OpenLog($0).lines }
+        return ServerLogMerger(&lines) != nil
+    }
+
+    /// Reads logs that can be open at once.
+    private mutating func read(_ batch: [[String]], into reader: inout LogReader) throws {
+        var open = try batch.map { try OpenLog($0) }
         let progress = ReadingProgress(of: open.flatMap(\.files))
         for file in open.flatMap(\.files) { file.progress = progress }
         for file in open.flatMap(\.files) where file.isPipe { file.whileWaiting = whileWaiting }
         // Each run may have a folder of its own.
-        let all = Array(open.indices)
-        if !readTogether(all, of: &open, into: &reader) {
-            let folders = Dictionary(grouping: all) { LogRotation.folder(of: logs[$0][0]) }.values
-                .sorted { $0[0] < $1[0] }
+        if !readTogether(Array(open.indices), of: &open, into: &reader) {
+            let folders = LogFiles.folders(of: batch)
             for folder in folders {
                 if folders.count > 1, readTogether(folder, of: &open, into: &reader) { continue }
                 for index in folder {
-                    reader.read(&open[index].lines, of: open.count > 1 ? open[index].name : nil)
+                    reader.read(&open[index].lines, of: logs.count > 1 ? open[index].name : nil)
                 }
-                if folders.count > 1 { reader.finish() }
+                if folders.count > 1 {
+                    reader.finishFolder(of: LogFiles.names(of: folder.map { batch[$0] }))
+                }
             }
         }
-        reader.finish()
         progress.end()
         for log in open { try finish(log) }
     }
 
+    /// The indexes of the logs in each folder.
+    private static func folders(of logs: [[String]]) -> [[Int]] {
+        let folders = Dictionary(grouping: logs.indices) { LogRotation.folder(of: logs[$0][0]) }
+        return folders.values.sorted { $0[0] < $1[0] }
+    }
+
+    private static func names(of logs: [[String]]) -> Set<String> {
+        Set(logs.compactMap(\.last).map { ScriptFile.name(of: $0) })
+    }
+
     private mutating func finish(_ log: OpenLog) throws {
         for file in log.files { try file.reportProblem() }
+        damagedFile = damagedFile ?? log.files.first(where: \.isDamaged)?.name
         for part in log.files.dropLast() {
             let suffix = String(part.name.dropFirst(log.name.count))
             rotatedParts.append(suffix: suffix, lineCount: part.lineCount, to: log.name)
@@ -107,19 +158,21 @@ struct LogFiles {
         let first = reader.reports.count
         reader.read(&merger)
         clusters.append(
-            Cluster(reports: first..<reader.reports.count, logs: indexes.map { logs[$0] }))
+            Cluster(reports: first..<reader.reports.count, logs: indexes.map { open[$0].paths }))
         return true
     }
 }
 
 /// A log whose parts are read one after another.
 private struct OpenLog {
+    let paths: [String]
     let name: String
     var lines: LogLineSplitter
     let files: [LogFile]
 
     init(_ paths: [String]) throws {
         let files = try paths.map { try LogFile($0) }
+        self.paths = paths
         self.files = files
         // The newest part has the log's own name.
         name = files[files.count - 1].name

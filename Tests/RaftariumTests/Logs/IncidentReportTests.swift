@@ -74,7 +74,8 @@ struct IncidentReportTests {
     @Test("a wiped disk is reported as a violation")
     func broken() throws {
         let report = try Self.report(Self.paths("etcd-3.3", [1, 2, 3]))
-        #expect(Self.text(report).hasPrefix("s2 came back under its old ID"))
+        #expect(Self.text(report).hasPrefix("A Raft rule is broken"))
+        #expect(Self.text(report).contains("s2 came back under its old ID"))
         #expect(report.json.hasPrefix(#"{"verdict":"broken""#))
     }
 

@@ -86,6 +86,13 @@ extension IncidentLogParser {
         }
     }
 
+    /// For each file, the first line about an election whose message begins too late to be read.
+    package var longPrefixLines: [Incident.Location] {
+        files.sorted { $0.key < $1.key }.compactMap { name, file in
+            file.longPrefixLine.map { rotatedParts.location(ofLine: $0, in: name, named: name) }
+        }
+    }
+
     /// The files whose newest line comes first. Such a log would give a wrong timeline.
     package var reversedFiles: [String] {
         files.values.filter { file in

@@ -24,6 +24,8 @@ package final class IncidentLogParser {
         var isExiting = false
         /// The first line that holds several records, of which only one can be read.
         var multiRecordLine: Int?
+        /// The first line that is not checked, because its message begins after `searchLimit`.
+        var longPrefixLine: Int?
         var clockOffset = 0.0
         var time = 0.0
         /// The last time with fractions of a second.
@@ -60,13 +62,10 @@ package final class IncidentLogParser {
     private(set) var product: String?
     private(set) var hasFractions = false
     private var file = File("")
-    private var checkedGroups: Set<String> = []
     let fallbackName: String
     private let matcher: MultiPatternMatcher
     private let messageOfPhrase: [Int]
 
-    /// Checking invariants takes a lot of memory per group, and a store may have 100,000 groups.
-    package static let maxCheckedGroups = 200
     package var rotatedParts = RotatedParts()
     /// Only this many bytes at the start of a line are searched for known phrases.
     private static let searchLimit = 640
@@ -119,9 +118,24 @@ package final class IncidentLogParser {
         if phrase != .max { count(phrase, at: number) }
         if !line.isEmpty { (file.lastLine, file.lastNumber) = (line, number) }
         if isChecked || system == .dragonboat { return line }
+        if pattern >= patternCount - LogPattern.signatures.count, file.longPrefixLine == nil,
+            hasLateCheckedPhrase(line)
+        {
+            file.longPrefixLine = number
+        }
         // Keep lines without a timestamp: they may come from a tester or a panic.
         return line.first.map(LogLineBytes.isLetter) == true && LogTimestamp(line) == nil
             ? line : nil
+    }
+
+    /// Whether a phrase that matters to Raft's invariants ends where it is no longer looked for.
+    private func hasLateCheckedPhrase(_ line: ArraySlice<UInt8>) -> Bool {
+        guard line.count > IncidentLogParser.searchLimit else { return false }
+        var isFound = false
+        matcher.find(in: line) { found, _ in
+            if found < LogPattern.all.count, LogPattern.all[found].isChecked { isFound = true }
+        }
+        return isFound
     }
 
     private func count(_ phrase: Int, at number: Int) {
@@ -173,9 +187,7 @@ package final class IncidentLogParser {
             }
             if product == nil, origin.system == .hashicorp { product = match.line.product }
         }
-        guard pattern.isChecked, let group = origin.group else { return pattern.isChecked }
-        if checkedGroups.count < IncidentLogParser.maxCheckedGroups { checkedGroups.insert(group) }
-        return checkedGroups.contains(group)
+        return pattern.isChecked
     }
 
     private func store(

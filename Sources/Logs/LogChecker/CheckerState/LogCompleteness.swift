@@ -57,6 +57,9 @@ struct LogCompleteness: Sendable {
         gap.map { $0.line <= line + LogCompleteness.delay } ?? false
     }
 
+    /// The first place where a check was skipped.
+    var exceededLimit: ExceededLimit?
+
     /// Whether long lines are cut off, so that the last value on any of them may be incomplete.
     var isWrapped = false
 

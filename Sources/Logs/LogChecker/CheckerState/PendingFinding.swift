@@ -33,7 +33,7 @@ extension TraceChecker {
         _ violation: LogViolation, _ server: ServerID, unless excuse: PendingFinding.Excuse,
         patience: Int? = nil, isSure: Bool = true
     ) {
-        guard pendingFindings.count < 64 else { return }
+        guard pendingFindings.count < 64 else { return noteLimit(.undecided) }
         var finding = finding(violation, server, at: location)
         finding.isDoubtful = !isSure
         pendingFindings.append(

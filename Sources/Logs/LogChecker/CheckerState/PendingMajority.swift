@@ -39,7 +39,10 @@ extension TraceChecker {
     mutating func ask(
         _ question: PendingMajority.Question, _ server: ServerID, or violation: LogViolation
     ) {
-        guard pendingMajorities.count < 16 else { return }
+        // Each state is compared with all of them, and a partial log never decides most.
+        defer {
+            if pendingMajorities.count > 64 { skippedMajority = pendingMajorities.removeLast() }
+        }
         let finding = finding(violation, server, at: location)
         var pending = PendingMajority(
             finding: finding, question: question, location: location, members: members(for: server))
@@ -69,6 +72,12 @@ extension TraceChecker {
 
     /// Updates the pending majorities from a server's current state.
     mutating func answer(by server: ServerID) {
+        if let skipped = skippedMajority, skipped.answers[server] == nil,
+            answer(to: skipped, by: server) != nil
+        {
+            noteLimit(.undecided)
+            skippedMajority = nil
+        }
         guard !pendingMajorities.isEmpty else { return }
         for index in pendingMajorities.indices.reversed() {
             let pending = pendingMajorities[index]

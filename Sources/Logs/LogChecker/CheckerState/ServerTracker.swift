@@ -63,13 +63,16 @@ struct ServerTracker: Sendable {
     var startTime: Double?
     /// The highest term in a message from this server that another server received.
     var heardTerm = -1
-    var votes: [GivenVote] = []
+    /// The candidate that got its vote in each term.
+    var votes: [Int: ServerID] = [:]
     /// Its latest unanswered requests. At least the last 32 are kept.
     private(set) var openRequests: [OpenRequest] = []
     /// The line of the last request that was dropped from `openRequests` to make room.
     private(set) var lastDroppedRequestLine = 0
     /// When that request arrived. It may have waited in a queue with others of that instant.
     private(set) var lastDroppedRequestTime: Double?
+    /// For each sender, the highest id among the dropped requests.
+    private var lastDroppedIDs: [ServerID: Int] = [:]
     /// The requests that it rejected although Raft would accept them.
     var needlessRejections: [LogFinding] = []
 
@@ -80,7 +83,7 @@ struct ServerTracker: Sendable {
     /// The last term in which it logged that it started an election.
     var campaign: Int?
     /// The terms in which it was a candidate, each with its last entry at the time.
-    var candidacies: [(term: Int, last: LoggedPosition?)] = []
+    var candidacies: [Int: LoggedPosition?] = [:]
 
     // As a leader
     /// The last term in which the log shows it becoming leader.
@@ -205,12 +208,9 @@ struct ServerTracker: Sendable {
     }
 
     /// The vote that it is known to have given in a term.
-    func vote(in term: Int) -> GivenVote? { votes.last { $0.term == term } }
+    func vote(in term: Int) -> GivenVote? { votes[term].map { (term, $0) } }
 
-    mutating func remember(_ vote: GivenVote) {
-        votes.append(vote)
-        if votes.count > 16 { votes.removeFirst() }
-    }
+    mutating func remember(_ vote: GivenVote) { votes[vote.term] = vote.candidate }
 
     mutating func remember(_ request: OpenRequest) {
         openRequests.append(request)
@@ -218,7 +218,18 @@ struct ServerTracker: Sendable {
         guard openRequests.count > 64 else { return }
         lastDroppedRequestLine = openRequests[31].location.line
         lastDroppedRequestTime = openRequests[31].location.time
+        for dropped in openRequests.prefix(32) {
+            guard let id = dropped.message.id else { continue }
+            let sender = dropped.message.from
+            lastDroppedIDs[sender] = max(id, lastDroppedIDs[sender] ?? id)
+        }
         openRequests.removeFirst(32)
+    }
+
+    /// Whether the request that a reply answers may have been dropped to make room.
+    func hasDroppedRequest(of reply: ObservedMessage) -> Bool {
+        guard let id = reply.id, let last = lastDroppedIDs[reply.to] else { return false }
+        return id <= last
     }
 
     mutating func takeRequest(_ index: Int) -> OpenRequest { openRequests.remove(at: index) }
@@ -232,18 +243,15 @@ struct ServerTracker: Sendable {
 
     /// Updates the last entry of its candidacy in `term` from a vote request that arrived.
     mutating func updateCandidacy(in term: Int, at last: LoggedPosition?) {
-        guard let last, let index = candidacies.lastIndex(where: { $0.term == term }) else {
-            return
-        }
+        guard let last, let known = candidacies[term] else { return }
         // Keep the later entry: a torn line may show too small a number.
-        let known = candidacies[index].last
         let isLess = (last.term ?? 0, last.index) < (known?.term ?? 0, known?.index ?? 0)
-        candidacies[index].last = isLess ? known : last
+        if !isLess { candidacies[term] = last }
     }
 
     /// Its last entry when it was a candidate in `term`.
     func last(asCandidateIn term: Int) -> LoggedPosition?? {
-        candidacies.last { $0.term == term }.map(\.last)
+        candidacies[term]
     }
 }
 

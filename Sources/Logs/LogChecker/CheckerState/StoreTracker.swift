@@ -16,13 +16,15 @@ struct StoreTracker: Sendable {
     /// The hash of the state machine's data after each entry, and the first server that logged it.
     var data: [Int: (hash: UInt64, server: ServerID)] = [:]
     var calls: [Int: Call] = [:]
+    /// The ids of the calls that were dropped to make room.
+    var forgottenCalls: Set<Int> = []
     /// The ids of the calls whose entries were overwritten.
     var lost: Set<Int> = []
     /// The answer to each command, both as hashes.
     var answers: [UInt64: UInt64] = [:]
     /// Whether servers tell clients when a command is lost.
     var reportsLostCommands = false
-    /// The latest values of each key, with the indexes of the entries that wrote them.
+    /// The values of each key, with the indexes of the entries that wrote them.
     var writes: [UInt64: [(index: Int, value: UInt64)]] = [:]
     /// The last membership change that each leader accepted.
     var changes: [ServerID: LoggedPosition] = [:]
@@ -44,30 +46,39 @@ struct StoreTracker: Sendable {
         var compactions = 1
     }
 
-    /// How many entries are remembered.
-    private static let capacity = 1 << 15
+    /// Each applied entry is compared with all unanswered calls.
+    private static let maxCalls = 2_048
+
+    /// Notes a new call. If too many are unanswered, it forgets the older half.
+    mutating func open(_ call: Call, id: Int) {
+        if calls.count >= StoreTracker.maxCalls {
+            let byAge = calls.sorted {
+                ($0.value.commitAtArrival, $0.key) < ($1.value.commitAtArrival, $1.key)
+            }
+            for (old, _) in byAge.prefix(StoreTracker.maxCalls / 2) {
+                calls[old] = nil
+                forgottenCalls.insert(old)
+            }
+        }
+        calls[id] = call
+        forgottenCalls.remove(id)
+    }
 
     /// Notes the hash of a server's data after an entry.
     /// - Returns: the server that logged a different hash, if any.
     mutating func note(_ hash: UInt64, after index: Int, at server: ServerID) -> ServerID? {
         if let known = data[index] { return known.hash == hash ? nil : known.server }
-        if data.count > StoreTracker.capacity {
-            data = data.filter { $0.key > index - StoreTracker.capacity / 2 }
-        }
         data[index] = (hash, server)
         return nil
     }
 
     /// Notes a write once, although every server logs it.
     mutating func note(_ value: UInt64, for key: UInt64, at index: Int) {
-        guard index > writes[key]?.last?.index ?? 0, writes[key] != nil || writes.count < 1 << 12
-        else { return }
+        guard index > writes[key]?.last?.index ?? 0 else { return }
         writes[key, default: []].append((index, value))
-        if writes[key]?.count ?? 0 > 32 { writes[key]?.removeFirst() }
     }
 
     mutating func note(answer: UInt64, to command: UInt64) -> Bool {
-        if answers.count > StoreTracker.capacity { answers = [:] }
         defer { answers[command] = answer }
         return answers[command] ?? answer == answer
     }

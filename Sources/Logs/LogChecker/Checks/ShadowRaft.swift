@@ -9,13 +9,14 @@ struct ShadowRaft {
     private var ready = Ready()
     private let state: ServerState
 
+    static let maxServers = Int(NodeID.max.rawValue)
     /// How many entries are copied from the end of a log. Older ones affect no decision.
     private static let window = 1 << 10
 
     /// - Parameter count: how many servers there are.
     /// - Returns: nil if there are more servers than our core supports, or the term is unknown.
     init?(_ server: ServerID, in state: ServerState, of count: Int) {
-        guard count <= Int(NodeID.max.rawValue), server < count, let term = state.term else {
+        guard count <= ShadowRaft.maxServers, server < count, let term = state.term else {
             return nil
         }
         self.state = state

@@ -166,7 +166,6 @@ extension TraceChecker {
             guard known.command != command else { return }
             addViolation(.service(.differentCommand(index: index, other: known.server)), server)
         } else {
-            if commands.count > 1 << 17 { commands = commands.filter { $0.key > index - 1 << 15 } }
             commands[index] = (command, server)
         }
     }
@@ -253,7 +252,7 @@ struct CommittedTerms: Sendable {
             known.lastIndex = min(next - 1, index)
         }
         log = known
+        if steps.last?.term == term { steps.removeLast() }
         steps.append((index, term))
-        if steps.count > 256 { steps.removeFirst(128) }
     }
 }

@@ -130,7 +130,6 @@ extension TraceChecker {
         }
         // The leader may be known already: a line in between may have omitted its role.
         guard leaders[term] == nil else { return }
-        if leaders.count > 4096 { leaders = leaders.filter { $0.key > term - 1024 } }
         leaders[term] = (server, location)
         if isSeen { checkMajority(of: server, in: term) }
         checkCompleteness(of: server, in: term)
@@ -288,7 +287,7 @@ extension TraceChecker {
 
     /// Checks that timeouts are random: servers that wait equally long keep campaigning together.
     mutating func checkTimer(of server: ServerID, in term: Int) {
-        let previous = servers[server].candidacies.last?.term == term - 1
+        let previous = servers[server].last(asCandidateIn: term - 1) != nil
         let isFirst = servers[server].candidacies.isEmpty && servers[server].heard == nil
         guard let time = location.time else { return }
         electionWaits.record(

@@ -9,6 +9,7 @@ extension TraceChecker {
         servers[message.from].reliedOn.add(message)
         noteReply(message, server)
         let request = requests.request(of: message)
+        if request == nil, requests.hasForgottenRequest(of: message) { noteLimit(.oldRequest) }
         // A reply without a term counts for the current term, which raises no false alarm.
         let term = request?.term ?? message.term ?? servers[server].state.term
         noteHigherTerm(message, asked: term, server)
@@ -92,6 +93,7 @@ extension TraceChecker {
         let index = servers[server].openRequests.lastIndex {
             $0.message.id == message.id && $0.message.from == message.to
         }
+        if index == nil, servers[server].hasDroppedRequest(of: message) { noteLimit(.oldRequest) }
         guard message.id != nil, let index else { return }
         let request = servers[server].takeRequest(index)
         if message.kind == .appendReply, let term = request.message.term,
@@ -285,11 +287,21 @@ struct RequestIndex: Sendable {
 
     private var requests: [Key: ObservedMessage] = [:]
     private var older: [Key: ObservedMessage] = [:]
+    private var lastForgottenID: Int?
 
     mutating func insert(_ request: ObservedMessage) {
         guard let id = request.id else { return }
-        if requests.count >= RequestIndex.limit { (older, requests) = (requests, [:]) }
+        if requests.count >= RequestIndex.limit {
+            lastForgottenID = older.keys.map(\.id).max()
+            (older, requests) = (requests, [:])
+        }
         requests[Key(sender: request.from, id: id)] = request
+    }
+
+    /// Whether the request that a reply answers may have been dropped to make room.
+    func hasForgottenRequest(of reply: ObservedMessage) -> Bool {
+        guard let id = reply.id, let lastForgottenID else { return false }
+        return id <= lastForgottenID
     }
 
     /// The request that a reply answers.

@@ -41,6 +41,10 @@ extension TraceChecker {
         report.cause = sure.first ?? sorted.first
         report.verdict = sure.isEmpty ? (sorted.isEmpty ? .none : .suspicious) : .broken
         report.consequences = Array(sure.dropFirst().prefix(20))
+        report.note(completeness.exceededLimit)
+        if serverCount > ShadowRaft.maxServers, seen.contains(.requests) {
+            report.note(ExceededLimit(.serverCount))
+        }
         return report
     }
 

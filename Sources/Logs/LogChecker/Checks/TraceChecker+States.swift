@@ -228,9 +228,10 @@ extension TraceChecker {
     }
 
     private mutating func forget(_ states: ArraySlice<ServerState>, of server: ServerID) {
-        let terms = Set(states.compactMap(\.term))
-        servers[server].votes.removeAll { terms.contains($0.term) && $0.candidate == server }
-        servers[server].candidacies.removeAll { terms.contains($0.term) }
+        for term in states.compactMap(\.term) {
+            if servers[server].votes[term] == server { servers[server].votes[term] = nil }
+            servers[server].candidacies.removeValue(forKey: term)
+        }
     }
 
     /// Whether a server seems to have restarted although no line says so: it is a follower, and has
@@ -355,8 +356,6 @@ extension TraceChecker {
             servers[server].oldVotes = []
         }
         guard servers[server].last(asCandidateIn: term) == nil else { return }
-        servers[server].candidacies.append((term, last))
-        // Once a full disk has room again, the requests of many terms go out at once.
-        if servers[server].candidacies.count > 256 { servers[server].candidacies.removeFirst() }
+        servers[server].candidacies.updateValue(last, forKey: term)
     }
 }

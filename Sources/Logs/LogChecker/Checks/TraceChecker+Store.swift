@@ -3,14 +3,16 @@ extension TraceChecker {
     mutating func process(_ event: LoggedStoreEvent, _ server: ServerID) {
         switch event {
         case .clientRequest(let id, let position, let command):
-            if store.calls[id] == nil, store.calls.count < 1 << 8 {
-                store.calls[id] = StoreTracker.Call(
+            if store.calls[id] == nil {
+                let call = StoreTracker.Call(
                     server: server, commitAtArrival: committed.lastIndex, command: command)
+                store.open(call, id: id)
             }
             if let position { store.calls[id]?.position = position }
         case .wrote(let index, let key, let value): store.note(value, for: key, at: index)
         case .clientReply(let id, let isDone, let seen, let key, let value):
             if !isDone { store.reportsLostCommands = true }
+            if store.forgottenCalls.remove(id) != nil, isDone { noteLimit(.oldCall) }
             guard let call = store.calls.removeValue(forKey: id), isDone else { return }
             checkAnswer(to: call, seen: seen, server)
             if let key, let value, let index = call.position?.index,
@@ -200,9 +202,6 @@ extension TraceChecker {
         // While a snapshot is being installed, the configuration is already the snapshot's.
         guard base <= index else { return }
         guard let known = store.members[index] else {
-            if store.members.count > 1 << 12 {
-                store.members = store.members.filter { $0.key > index - 1 << 11 }
-            }
             store.members[index] = (members, server, isOfSnapshot: base == index)
             return
         }

@@ -1,7 +1,8 @@
 /// One run of a cluster as its log describes it, checked while the log is read.
 ///
 /// Any value may be unknown. A check reports only if both values that it compares were logged: what
-/// a log omits is not evidence. Histories are capped, so memory does not grow with the log.
+/// a log omits is not evidence. A few numbers are kept for each term and each applied entry. States
+/// and messages are forgotten, and a check that is skipped for that reason calls `noteLimit`.
 ///
 /// The extensions hold the checks, one subject each. All of them read `servers` and `seen`; state
 /// that only one subject needs has a type of its own.
@@ -23,6 +24,8 @@ struct TraceChecker: Sendable {
     var limits = ClusterLimits()
     var completeness = LogCompleteness()
     var pendingMajorities: [PendingMajority] = []
+    /// The latest one for which there was no room.
+    var skippedMajority: PendingMajority?
     /// Whether each server wrote a file of its own, by its own clock.
     var hasFilePerServer = false
 
@@ -225,7 +228,7 @@ struct TraceChecker: Sendable {
             }
             servers[other].unanswered[server] = nil
             servers[other].replies = TermReplies()
-            servers[other].votes.removeAll { $0.candidate == server }
+            servers[other].votes = servers[other].votes.filter { $0.value != server }
         }
         leaders = leaders.filter { $0.value.server != server }
     }
@@ -279,8 +282,15 @@ struct TraceChecker: Sendable {
             known.isDoubtful == finding.isDoubtful && known.server == finding.server
                 && (known.line == finding.line || known.violation.rule == finding.violation.rule)
         }
-        guard !isKnown, findings.count < 200 else { return }
+        guard !isKnown else { return }
         findings.append(finding)
+    }
+
+    /// Notes that a check is skipped, so that the verdict can't say that all is well.
+    /// - Parameter line: by default the current line.
+    mutating func noteLimit(_ kind: ExceededLimit.Kind, line: Int? = nil) {
+        guard completeness.exceededLimit == nil else { return }
+        completeness.exceededLimit = ExceededLimit(kind, file: file, line: line ?? location.line)
     }
 
     /// The line that is being read.

@@ -21,7 +21,13 @@ struct FreeTextReader {
             isServerLog = true
             return known
         }
-        if ServerLogReader.isRoleChange(line.bytes) { return sentences.read(line, &names) }
+        if ServerLogReader.isRoleChange(line.bytes) {
+            let meaning = sentences.read(line, &names)
+            // Students copy these words, but have neither groups nor etcd's long member IDs.
+            let hasMemberID = meaning?.events.contains { names.names[$0.server].count > 11 }
+            if meaning?.group != nil || hasMemberID == true { isServerLog = true }
+            return meaning
+        }
         let events = debugLines.read(fields, line, &names)
         let understood = events.isEmpty ? sentences.read(line, &names) : LineMeaning(events: events)
         var meaning = understood ?? LineMeaning()

@@ -181,11 +181,13 @@ struct SentenceReader {
 /// The group that a line belongs to, in programs that run many Raft groups at once.
 enum RaftGroup {
     static func name(in line: ArraySlice<UInt8>) -> String? {
-        for (key, label) in [("region_id=", "region"), ("group_id:", "group")]
-            as [(StaticString, String)]
-        {
+        let labels: [(StaticString, String)] = [
+            ("region_id=", "region"), ("\"region_id\":", "region"), ("group_id:", "group"),
+        ]
+        for (key, label) in labels {
             guard let start = line.index(past: key) else { continue }
-            return label + " " + line[start...].prefix(while: \.isDigit).string
+            let value = line[start...].drop { $0 == UInt8(ascii: "\"") }
+            return label + " " + value.prefix(while: \.isDigit).string
         }
         // CockroachDB's `[n1,s1,r7/1:/Table/{4-5}]`
         if let start = line.index(past: ",r") {

@@ -4,7 +4,7 @@ package struct LogLineSplitter {
     typealias Line = LogLine
 
     /// The byte limit for a line that spans several reads; the rest is dropped.
-    private static let lineLimit = 1 << 16
+    static let lineLimit = 1 << 16
 
     private let read: () -> [UInt8]
     private var chunk: [UInt8] = []
@@ -43,6 +43,7 @@ package struct LogLineSplitter {
 
     private mutating func readNext() -> Line? {
         var partial: [UInt8] = []
+        var length = 0
         while true {
             if offset == chunk.count {
                 fill()
@@ -55,6 +56,7 @@ package struct LogLineSplitter {
             let rest = chunk[offset...]
             guard let end = rest.fastIndex(of: UInt8(ascii: "\n")) else {
                 LogLineSplitter.extend(&partial, by: rest)
+                length += rest.count
                 offset = chunk.count
                 continue
             }
@@ -63,7 +65,8 @@ package struct LogLineSplitter {
             let part = rest[..<end]
             guard !partial.isEmpty else { return Line(number: number, bytes: stripped(part)) }
             LogLineSplitter.extend(&partial, by: part)
-            return Line(number: number, bytes: stripped(partial[...]))
+            let isCut = partial.count < length + part.count
+            return Line(number: number, bytes: stripped(partial[...]), isCut: isCut)
         }
     }
 

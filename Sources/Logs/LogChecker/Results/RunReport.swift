@@ -3,6 +3,8 @@ package struct RunReport: Sendable {
     package enum Verdict: String, Sendable {
         /// Nothing that was logged violates an invariant.
         case none
+        /// No violation was found, but a part of the log was not checked.
+        case unfinished
         /// Something is wrong, or the log is misleading: more has to be logged to be sure.
         case suspicious
         case broken
@@ -14,6 +16,10 @@ package struct RunReport: Sendable {
     package var cause: LogFinding?
     /// Later violations, at most one for each invariant and server.
     package var consequences: [LogFinding] = []
+    /// The first reason why the verdict doesn't cover the whole log.
+    package private(set) var exceededLimit: ExceededLimit?
+    /// In the worst of several reports: the names of all runs or groups that are broken.
+    package private(set) var brokenRuns: Set<String> = []
     package var serverCount = 0
     package var highestTerm = 0
     package var eventCount = 0
@@ -32,11 +38,25 @@ package struct RunReport: Sendable {
     /// The first field of a state that has an unknown name.
     package var unknownField: UnknownStateField?
     /// The file and line for each line number of a log merged from several files.
-    package var origins: [Int: (file: String, line: Int)] = [:]
+    package private(set) var origins: [Int: (file: String, line: Int)] = [:]
     /// The servers' names in the log.
     package var names: [String] = []
 
     package init(name: String? = nil) { self.name = name }
+
+    /// Notes that a part of the log was not checked.
+    package mutating func note(_ limit: ExceededLimit?) {
+        exceededLimit = exceededLimit ?? limit
+        if exceededLimit != nil, verdict == .none { verdict = .unfinished }
+    }
+
+    /// Says in which file, and where in it, each of `lines` is.
+    package mutating func locate(at origins: [Int: (file: String, line: Int)]) {
+        self.origins = origins
+        guard let line = exceededLimit?.line, let origin = origins[line] else { return }
+        exceededLimit?.file = origin.file
+        exceededLimit?.line = origin.line
+    }
 
     /// Whether this run deserves more attention than `other`; in a tie it does not.
     func isWorse(than other: RunReport) -> Bool { severity > other.severity }
@@ -45,13 +65,17 @@ package struct RunReport: Sendable {
         switch verdict {
         case .broken: 3
         case .suspicious: 2
-        case .none: hasFailed ? 1 : 0
+        case .none, .unfinished: hasFailed ? 1 : 0
         }
     }
 
     /// The first broken run, or else the first suspicious one, or else the first that failed.
+    /// It stands for all runs, so it is unfinished if any of them is.
     package static func worst(of reports: [RunReport]) -> RunReport? {
-        worst(among: reports).map { reports[$0] }
+        guard var worst = worst(among: reports).map({ reports[$0] }) else { return nil }
+        worst.note(reports.first { $0.exceededLimit != nil }?.exceededLimit)
+        worst.brokenRuns = Set(reports.filter { $0.verdict == .broken }.compactMap(\.name))
+        return worst
     }
 
     /// The index of the worst report.
@@ -67,8 +91,11 @@ package struct RunReport: Sendable {
         return report
     }
 
-    /// The line numbers of the findings.
-    package var lines: Set<Int> { Set(([cause].compactMap(\.self) + consequences).map(\.line)) }
+    /// The line numbers that the report cites.
+    package var lines: Set<Int> {
+        let first: [Int?] = [cause?.line, exceededLimit?.line]
+        return Set(first.compactMap(\.self) + consequences.map(\.line))
+    }
 
     package func name(of server: ServerID) -> String { server < names.count ? names[server] : "" }
 }

@@ -18,7 +18,7 @@ package struct RunWindow: Sendable {
     /// Whether the log has more before the first line, and after the last one.
     package let omitsStart: Bool
     package let omitsEnd: Bool
-    package let report: RunReport
+    package internal(set) var report: RunReport
     private let excerpt: RunExcerpt
     let unit: LogTimeUnit
 
@@ -55,7 +55,7 @@ package struct RunWindow: Sendable {
         let first = sorted.first?.location ?? LogLocation()
         let start = clock.time(of: first)
         func line(_ event: ObservedEvent?, at time: Int, _ entry: RunExcerpt.Entry) -> Line {
-            let event = event?.renumbered(ids)
+            let event = event?.renumbered { ids.indices.contains($0) ? ids[$0] ?? -1 : -1 }
             let command = event?.command(in: entry.text).map { String($0.prefix(24)) }
             return Line(
                 file: entry.file,

@@ -99,11 +99,7 @@ struct TraceFormatter {
 
 extension ObservedEvent {
     /// The same event with its servers renumbered.
-    /// - Parameter ids: the new number of each server; nil for one that is left out.
-    func renumbered(_ ids: [ServerID?]) -> ObservedEvent {
-        func renumber(_ server: ServerID) -> ServerID {
-            ids.indices.contains(server) ? ids[server] ?? -1 : -1
-        }
+    func renumbered(by renumber: (ServerID) -> ServerID) -> ObservedEvent {
         var event = self
         event.server = renumber(server)
         switch kind {

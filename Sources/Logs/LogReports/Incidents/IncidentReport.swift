@@ -62,9 +62,19 @@ package struct IncidentReport: Localizing {
         checked?.cause != nil && lostEntries == nil && clusterReports.isEmpty
     }
 
-    /// The report without the forecast.
+    /// Whether a part of the logs was not checked against Raft's rules.
+    package var isUnfinished: Bool { checked?.exceededLimit != nil }
+
+    /// The report without the forecast. A violation matters more than any outage, so it is first.
     /// - Parameter isWhole: whether long lists are shown in full.
     package func blocks(isWhole: Bool) -> [Block] {
+        let verdict = verdict(isWhole: isWhole)
+        let story = story(isWhole: isWhole)
+        return isBroken ? verdict + story : story + verdict
+    }
+
+    /// What happened, without the verdict on Raft's rules.
+    package func story(isWhole: Bool) -> [Block] {
         let reported = reportedIncidents
         var blocks: [Block] = []
         for incident in reported.prefix(isWhole ? .max : 3) {
@@ -84,7 +94,7 @@ package struct IncidentReport: Localizing {
         if !isWhole, reported.count > 3 {
             blocks.append(.paragraph(say("incident.more", count: reported.count - 3)))
         }
-        return blocks + messageExplanations + [verdict]
+        return blocks + messageExplanations
     }
 
     private func answer(_ narrator: IncidentNarrator) -> [Block] {
@@ -169,23 +179,59 @@ package struct IncidentReport: Localizing {
         ]
     }
 
-    package var verdict: Block {
-        if let lost = lostEntries {
-            let what = say(
-                "incident.promise", ["who": lost.who[0], "place": lost.location?.text ?? ""])
-            return .answer(say("incident.broken", ["what": what]))
-        }
+    // MARK: The verdict
+
+    /// The verdict on Raft's rules.
+    /// - Parameter isWhole: whether all groups with a violation are named.
+    package func verdict(isWhole: Bool) -> [Block] {
+        var blocks: [Block] = []
+        if let brokenPromise { blocks.append(.answer(brokenPromise)) }
+        // Lost entries explain what the log checker finds in the same cluster.
+        let mayBeElsewhere = incidents.count > 1 && checked?.verdict == .broken
+        if lostEntries == nil || mayBeElsewhere { blocks.append(checkerVerdict) }
+        guard brokenGroups.count > 1 else { return blocks }
+        let names = brokenGroups.prefix(isWhole ? .max : 50).joined(separator: ", ")
+        let text = say("incident.brokenGroups", ["number": brokenGroups.count, "names": names])
+        return blocks + [.paragraph(text)]
+    }
+
+    /// The sentence about a member that came back without its entries; nil if there is none.
+    package var brokenPromise: String? {
+        guard let lost = lostEntries else { return nil }
+        let place = lost.location?.text ?? ""
+        let what = say("incident.promise", ["who": lost.who[0], "place": place])
+        return say("incident.broken", ["what": what])
+    }
+
+    private var checkerVerdict: Block {
+        guard let checked, checked.cause != nil, !isAnonymous else { return .answer(outcome) }
+        return .lines(formatter(of: checked).text)
+    }
+
+    /// The log checker's verdict, without quoting the logs.
+    private var outcome: String {
         guard let checked, checked.cause != nil else {
-            let limit = IncidentLogParser.maxCheckedGroups
-            return .answer(
-                incidents.count > limit
-                    ? say("incident.partlyChecked", ["number": limit])
-                    : say("incident.nothingForbidden"))
+            guard let limitText else { return say("incident.nothingForbidden") }
+            return limitText + " " + say("explain.noneInRest")
         }
-        let formatter = formatter(of: checked)
-        guard isAnonymous else { return .lines(formatter.text) }
-        let outcome = formatter.outcome
-        return .answer(isBroken ? say("incident.broken", ["what": outcome]) : outcome)
+        var text = formatter(of: checked).outcome
+        if checked.verdict == .broken { text = say("incident.broken", ["what": text]) }
+        if let limitText { text += " " + limitText }
+        return text
+    }
+
+    private var exceededLimit: ExceededLimit? {
+        var limit = checked?.exceededLimit
+        if isAnonymous { limit?.file = nil }
+        return limit
+    }
+
+    private var limitText: String? { exceededLimit?.sentence(l10n) }
+
+    /// Such as `region 7`, in the order of their numbers.
+    private var brokenGroups: [String] {
+        guard incidents[0].group != nil, let names = checked?.brokenRuns else { return [] }
+        return names.sorted { ($0.count, $0) < ($1.count, $1) }
     }
 
     // MARK: JSON
@@ -196,11 +242,14 @@ package struct IncidentReport: Localizing {
         if isAnonymous {
             report = RunReport()
             report.verdict = checked?.verdict ?? .none
+            report.note(exceededLimit)
         }
         if isBroken { report.verdict = .broken }
-        var summary: String?
-        if report.cause == nil, case .answer(let text) = verdict { summary = text }
+        let summary = report.cause == nil ? brokenPromise ?? outcome : nil
         return formatter(of: report).json(summary: summary) { json in
+            if !brokenGroups.isEmpty {
+                json.array("brokenGroups", of: brokenGroups) { $0.value($1) }
+            }
             json.objects("incidents", of: reportedIncidents) { narrator(of: $1).write(to: &$0) }
             if let forecast { json.field("forecast", raw: forecast.json) }
         }

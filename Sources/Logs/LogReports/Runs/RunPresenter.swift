@@ -47,12 +47,15 @@ package struct RunPresenter: Localizing {
                 .narration(.title(report.name ?? say("explain.title"))), .cluster(plan),
                 .step(count: max(1, log.count), .event),
             ].map { SessionLine($0) })
+        var sentences: [String] = []
         if let mark, let cause = report.cause {
             session.lines.append(self.mark(atStep: mark))
-            if hasCaption {
-                let text = "\(narrator.sentence(cause)) \(narrator.rule(of: cause))"
-                session.lines.append(SessionLine(moment: .step(mark), .narration(.say(text))))
-            }
+            sentences = [narrator.sentence(cause), narrator.rule(of: cause)]
+        }
+        if let limit = report.exceededLimit { sentences.append(limit.sentence(l10n)) }
+        if hasCaption, !sentences.isEmpty {
+            let caption = Narration.say(sentences.joined(separator: " "))
+            session.lines.append(SessionLine(moment: .step(mark ?? 0), .narration(caption)))
         }
         var walkthrough = try Walkthrough(session, limits: limits) { $0.addObserved(log) }
         walkthrough.runner.liftLimits()
@@ -84,9 +87,10 @@ package struct RunPresenter: Localizing {
     /// The server names, shortened to fit the screen but still distinct.
     private var shortNames: [String] { RunWindow.shortNames(window.servers) ?? window.traceNames }
 
-    /// A notice that only part of the log is shown, or that names were shortened; otherwise nil.
+    /// A notice that only part of the log is checked or shown, or that names were shortened.
     package var notice: String? {
         var parts: [String] = []
+        if let limit = report.exceededLimit { parts.append(limit.sentence(l10n)) }
         if window.omitsStart || window.omitsEnd, let first = window.lines.first,
             let last = window.lines.last
         {

@@ -21,6 +21,7 @@ package struct RunReportFormatter: Localizing {
     /// The verdict in a few words, for a list of many runs.
     package var outcome: String {
         guard let cause = report.cause else {
+            if report.exceededLimit != nil { return say("explain.partlyChecked") }
             if report.isMisread { return say("explain.notUnderstood") }
             return report.hasFailed ? say("explain.failedOtherwise") : say("explain.noneBroken")
         }
@@ -55,14 +56,14 @@ package struct RunReportFormatter: Localizing {
             let caveat = cause.guess.map(interpretation) ?? gapText ?? say("explain.beSure")
             lines.append(indented(caveat))
         }
-        guard !report.consequences.isEmpty else { return lines.joined(separator: "\n") }
-        lines += ["", say("explain.later")]
+        if !report.consequences.isEmpty { lines += ["", say("explain.later")] }
         for finding in report.consequences.prefix(5) {
             let text = say(
                 "explain.inLine",
                 ["says": narrator.sentence(finding), "line": location(of: finding)])
             lines.append(text.wrapped(columns: columns, indent: "    ", first: "  "))
         }
+        if let limitText { lines += ["", limitText.wrapped(columns: columns)] }
         return lines.joined(separator: "\n")
     }
 
@@ -119,9 +120,10 @@ package struct RunReportFormatter: Localizing {
 
     /// The text for a run without violations: says how much could be checked.
     private var nothingFound: String {
-        guard report.eventCount > 0 else { return say("explain.howToLog") }
+        guard report.eventCount > 0 else { return limitText ?? say("explain.howToLog") }
         guard !report.isMisread else { return say("explain.misread") }
         var parts = [report.hasFailed ? say("explain.failedUnseen") : say("explain.noRuleBroken")]
+        if let limitText { parts = [limitText, say("explain.noneInRest")] }
         if let strangePart = report.unknownField, let advice = advice(on: strangePart) {
             parts.append(advice)
         }
@@ -134,6 +136,8 @@ package struct RunReportFormatter: Localizing {
         if report.lateLines > 0 { parts.append(say("explain.lateLines", count: report.lateLines)) }
         return parts.joined(separator: " ")
     }
+
+    private var limitText: String? { report.exceededLimit?.sentence(l10n) }
 
     /// Says where the log has a gap, and what that means.
     private var gapText: String? {
@@ -175,10 +179,11 @@ package struct RunReportFormatter: Localizing {
                 "says", summary ?? cause.map(narrator.sentence) ?? "\(overview) \(nothingFound)")
             json.text("looksLike", cause?.violation.rule.row.bug?.name)
             json.text("lesson", cause?.violation.rule.row.lesson)
-            if let file = cause.flatMap({ report.origins[$0.line]?.file }) {
+            if let file = cause.flatMap({ report.origins[$0.line]?.file ?? $0.file }) {
                 json.field("file", file)
             }
             if let guess = cause?.guess { json.field("guess", interpretation(of: guess)) }
+            if let limitText { json.field("unfinished", limitText) }
             // A summary describes a system's own log, which need not have any Raft events.
             let hasReadNothing: Bool = report.eventCount == 0 && summary == nil
             if report.isMisread || hasReadNothing { json.field("understood", false) }
@@ -193,7 +198,9 @@ package struct RunReportFormatter: Localizing {
             json.field("server", server(of: finding))
             json.field("line", report.origins[finding.line]?.line ?? finding.line)
             json.field("says", narrator.sentence(finding))
-            if let file = report.origins[finding.line]?.file { json.field("file", file) }
+            if let file = report.origins[finding.line]?.file ?? finding.file {
+                json.field("file", file)
+            }
         }
     }
 

@@ -6,9 +6,11 @@ import LogReports
 
 /// `raftarium explain` on the logs of a real system.
 extension ExplainCommand {
-    func explain(_ systemLogs: IncidentLogs, checkedBy reader: LogReader, mayOpen: Bool) throws {
-        try rejectUnreadable(systemLogs)
-        var report = systemLogs.report(checked: RunReport.worst(of: reader.reports))
+    func explain(
+        _ whole: IncidentReport, of systemLogs: IncidentLogs, checkedBy reader: LogReader,
+        mayOpen: Bool
+    ) throws {
+        var report = whole
         for file in systemLogs.parser.unrecognizedFiles {
             printError(say("incident.strangeFile", ["file": file]))
         }
@@ -73,6 +75,7 @@ extension ExplainCommand {
         let screen = IncidentScreen(logs.report, isLive: logs.isBeingWritten)
         try IncidentSession(logs.systemLogs, following: logs, appearance: appearance).show(
             screen, settings: settingsPane)
+        try ExplainStatus(logs.report).exitUnlessClean()
     }
 
     private func save(_ report: IncidentReport, to file: String) throws {

@@ -81,7 +81,9 @@ struct ExplainCommand: ParsableCommand, ValidatedCommand {
         {
             if log.isOpen, systemLogs.hasRead { return try follow(log.followed(systemLogs)) }
             if log.isOpen, !anonymous {
-                return try ObservedScreen(log.window, appearance).show(log)
+                try ObservedScreen(log.window, appearance).show(log)
+                let worst = RunReport.worst(of: log.finished().reports)
+                return try ExplainStatus(worst).exitUnlessClean()
             }
             reader = log.finished()
         } else if mayFollow, files.count > 1,
@@ -95,38 +97,45 @@ struct ExplainCommand: ParsableCommand, ValidatedCommand {
             try logs.read(into: &reader)
             systemLogs.parser.rotatedParts = logs.rotatedParts
         }
-        if systemLogs.hasRead, !summary {
-            return try explain(systemLogs, checkedBy: reader, mayOpen: mayOpen)
+        let worst = try logs.worst(of: reader.reports)
+        if systemLogs.hasRead {
+            try rejectUnreadable(systemLogs)
+            let report = systemLogs.report(checked: worst)
+            if summary {
+                try printSummary(of: report, runs: reader.reports, in: logs)
+            } else {
+                try explain(report, of: systemLogs, checkedBy: reader, mayOpen: mayOpen)
+            }
+            return try ExplainStatus(report).exitUnlessClean()
         }
+        try rejectOptionsOfIncidents()
+        try explain(worst, readBy: reader, of: logs, patterns: patterns, mayOpen: mayOpen)
+        try ExplainStatus(worst).exitUnlessClean()
+    }
+
+    private func rejectOptionsOfIncidents() throws {
         guard !anonymous, !asksForForecast else {
             throw reportError(say(anonymous ? "incident.onlySystems" : "forecast.onlySystems"))
         }
-        if systemLogs.hasRead {
-            try rejectUnreadable(systemLogs)
-            let lives = systemLogs.report(checked: nil).clusterReports
-            if !lives.isEmpty { return printSummary(of: lives) }
-        }
-        try explain(reader, of: logs, patterns: patterns, mayOpen: mayOpen)
     }
 
+    /// - Parameter worst: the verdict on all runs; nil if there is none.
     private func explain(
-        _ reader: LogReader, of logs: LogFiles, patterns: [UserLinePattern], mayOpen: Bool
+        _ worst: RunReport?, readBy reader: LogReader, of logs: LogFiles,
+        patterns: [UserLinePattern], mayOpen: Bool
     ) throws {
         var (reader, logs) = (reader, logs)
         let reports = reader.reports
         if let html { try ObservedScreen(reader.window, appearance).write(to: html) }
         if html == "-" { return }
         if open { return try ObservedScreen(reader.window, appearance).show() }
-        if summary, !reports.isEmpty {
-            return printSummary(of: try reports.indices.map { try located(reports, $0, in: logs) })
-        }
-        guard let worst = RunReport.worst(among: reports) else {
+        if summary, !reports.isEmpty { return printSummary(of: try logs.located(reports)) }
+        guard let report = worst else {
             if json { return printJSON(RunReport().formatted.json) }
             printOut(say("explain.nothing"))
             if let advice = UserLinePatterns.advice(on: reader.shapes) { printOut("\n" + advice) }
             return
         }
-        let report = try located(reports, worst, in: logs)
         if json {
             printJSON(report.formatted.json)
             for finding in report.consequences { printJSON(report.formatted.json(finding)) }
@@ -136,7 +145,7 @@ struct ExplainCommand: ParsableCommand, ValidatedCommand {
         if report.cause == nil, let advice = UserLinePatterns.advice(on: reader.shapes) {
             printOut("\n" + advice)
         }
-        if let cluster = logs.cluster(of: worst) {
+        if let cluster = RunReport.worst(among: reports).flatMap(logs.cluster(of:)) {
             printOut("\n" + say("explain.together", count: cluster.count))
         }
         if reports.count > 1 { printOut("\n" + say("explain.moreRuns", count: reports.count)) }
@@ -149,22 +158,33 @@ struct ExplainCommand: ParsableCommand, ValidatedCommand {
         try ObservedScreen(reader.window, appearance).show()
     }
 
-    /// The report at `index`, with each line traced to its file if there are several.
-    private func located(
-        _ reports: [RunReport], _ index: Int, in logs: LogFiles
-    ) throws -> RunReport {
-        var report = reports[index]
-        report.origins = try logs.origins(of: report, at: index)
-        return report
+    /// Prints the summary of a real system's clusters or groups, with what belongs to no run.
+    private func printSummary(of report: IncidentReport, runs: [RunReport], in logs: LogFiles)
+        throws
+    {
+        try rejectOptionsOfIncidents()
+        var runs = try report.clusterReports.isEmpty ? logs.located(runs) : report.clusterReports
+        if runs.isEmpty { runs = [RunReport()] }
+        if runs.allSatisfy({ $0.exceededLimit == nil }) {
+            runs[0].note(report.checked?.exceededLimit)
+        }
+        guard let violation = report.brokenPromise else { return printSummary(of: runs) }
+        printOut(violation)
+        // The run in which the entries were lost must not be listed as clean.
+        printSummary(of: runs.filter { $0.verdict != .none })
     }
 
-    /// Prints the runs grouped by the first rule that they violate, the most frequent first.
+    /// Prints the runs grouped by the first rule that they violate: violations before other
+    /// outcomes, and among those the most frequent first.
     private func printSummary(of reports: [RunReport]) {
         var groups: [String: [RunReport]] = [:]
         for report in reports { groups[report.formatted.outcome, default: []].append(report) }
-        let sorted = groups.sorted { one, other in
+        let byFrequency = groups.sorted { one, other in
             (other.value.count, one.key) < (one.value.count, other.key)
         }
+        let sorted =
+            byFrequency.filter { $0.value[0].verdict == .broken }
+            + byFrequency.filter { $0.value[0].verdict != .broken }
         let width = String(reports.count).count
         for (outcome, runs) in sorted {
             printOut(

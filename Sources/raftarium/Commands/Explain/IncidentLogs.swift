@@ -42,10 +42,15 @@ final class IncidentLogs {
         let incidents = parser.incidents(isAnonymous: isAnonymous)
         var lives = LogReader()
         for lines in incidents.flatMap(\.incarnations) { lives.read(lines) }
+        var worst = RunReport.worst(of: lives.reports) ?? checked
+        worst?.note(checked?.exceededLimit)
+        if let place = parser.longPrefixLines.first {
+            worst = worst ?? RunReport()
+            worst?.note(ExceededLimit(.longPrefix, file: place.file, line: place.line))
+        }
         return IncidentReport(
             incidents: incidents, messages: counted.map { (entries[$0.key], $0.value) },
-            checked: RunReport.worst(of: lives.reports) ?? checked, lives: lives.reports,
-            isAnonymous: isAnonymous, l10n: l10n,
+            checked: worst, lives: lives.reports, isAnonymous: isAnonymous, l10n: l10n,
             columns: TerminalSize.textColumns)
     }
 }

@@ -27,8 +27,8 @@ final class LiveIncidentPrinter {
         defer { flushOutput() }
         guard printed != nil else {
             printed = Set(rows.map(\.key))
-            // Drop the verdict: the rules are judged when the log ends.
-            let blocks = report.blocks(isWhole: false).dropLast()
+            // The rules are judged when the log ends.
+            let blocks = report.story(isWhole: false)
             let note = IncidentReport.Block.paragraph(say("incident.following"))
             return printOut(
                 IncidentText.text(of: blocks + [note], columns: TerminalSize.textColumns))

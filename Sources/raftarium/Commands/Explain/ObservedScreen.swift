@@ -12,11 +12,10 @@ struct ObservedScreen {
     private let window: RunWindow
     private let appearance: AppearanceOptions
 
-    /// - Throws: `ExitCode(1)` if the log describes no cluster that can be shown.
+    /// - Throws: `ExitCode(2)` if the log describes no cluster that can be shown.
     init(_ window: RunWindow?, _ appearance: AppearanceOptions) throws {
-        guard let window, window.canBeShown else {
-            throw reportError(say("explain.nothing"), status: 1)
-        }
+        guard let window, !window.servers.isEmpty else { throw reportError(say("explain.nothing")) }
+        guard window.canBeShown else { throw reportError(say("explain.tooManyServers")) }
         (self.window, self.appearance) = (window, appearance)
     }
 
@@ -58,7 +57,7 @@ struct ObservedScreen {
         let part = window.part(before: 1_500, after: 500)
         let walkthrough = try makeWalkthrough(part, hasCaption: true)
         guard var script = try? ExportSource(walkthrough) else {
-            throw reportError(say("explain.nothing"), status: 1)
+            throw reportError(say("explain.nothing"))
         }
         script.catalog = l10n.catalog
         let page = HTMLPage.html(
@@ -75,7 +74,7 @@ struct ObservedScreen {
 
     private func reportingFailure<Run>(_ run: () throws(Walkthrough.Failure) -> Run) throws -> Run {
         do { return try run() } catch {
-            throw reportError(ErrorFormatter(l10n).message(error), status: 1)
+            throw reportError(ErrorFormatter(l10n).message(error))
         }
     }
 }
