@@ -110,10 +110,47 @@ struct LogQuestionTests {
             "Server 1: 1 1 2 | Server 2: 1 1 | Server 3: 1", "1: 1 1 2 | 2: 1 1 | 3: 1",
             "Node A = [1, 1, 2] | Node B = [1, 1] | Node C = [1]", "[[1,1,2], [1,1], [1]]",
             "10 11 12\nS1: 1 1 2\nS2: 1 1\nS3: 1", "Log index: 1 2 3 | 1 1 2 | 1 1 | 1",
-            "[1][1][2] | [1][1] | [1]",
+            "[1][1][2] | [1][1] | [1]", "R0 | 1 1 2\nR1 | 1 1\nR2 | 1",
+            "S1: |1|1|2|\nS2: |1|1|\nS3: |1|", "S1 | 1 1 2; S2 | 1 1; S3 | 1",
+            "S1 1 1 2\nS2 1 1\nS3 1\n   1 2 3", "1 2\nS1: 1 1 2\nS2: 1 1\nS3: 1",
+            "idx 1 2 3\n1 1 2\n1 1\n1", "索引：1 2 3\n甲：1、1、2\n乙：1\u{3000}1\n丙：1",
+            "1) 1 1 2\n2) 1 1\n3) 1", "1. S1: 1 1 2\n2. S2: 1 1\n3. S3: 1",
+            "(1) 1 1 2\n(2) 1 1\n(3) 1", "T1 T1 T2 | T1 T1 | T1", "T1 1 1 2\nT2 1 1\nT3 1",
+            "e1(T1) e2(T1) e3(T2) | e1(T1), e2(T1) | e1(T1)",
+            "- **S1**: `1 1 2`\n* S2: 1\u{A0}1\n• S3:\u{2009}1",
+            "| Knoten | 1 | 2 | 3 |\n|---|:-:|\n| A | 1 | 1 | 2 |\n| B | 1 | 1 | |\n| C | 1 |",
+            "rules=etcd\n| 1 | 2 | 3 |\n|---|---|---|\n| 1 | 1 | 2 |\n| 1 | 1 | |\n| 1 | - | - |",
+            "Node | Log\n-|-\nServer 1 | 1 1 2\nServer 2 | 1, 1\nServer 3 | [1]",
+            "\t1\t2\t3\r\nS1\t1\t1\t2\r\nS2\t1\t1\t\r\nS3\t1\t\t\r\n\t\t\t\r\n",
+            "S1;1;1;2\nS2;1;1;\nS3;1;;", "```\n[\n[1,1,2],\n[1,1],\n[1]\n]\n```",
+            "┌──┬──┐\n│ a │ 1 │ 1 │ 2 │\n├──┼──┤\n│ b │ 1 │ 1 │\n│ c │ 1 │",
+            "S1: 1 1 2 | S2: 1 1\nS3: 1", "1 1 2 | 1 1\n1", "leader: 1 1 2\na: 1 1\nb: 1",
         ])
     func pastedForms(text: String) throws {
         #expect(try GivenLogs(text).logs.logs.map(\.terms) == [[1, 1, 2], [1, 1], [1]])
+    }
+
+    @Test(
+        "a text that has several readings is refused, and gets no verdict",
+        arguments: [
+            "S1: |1|1|2|", "S1:\n1 2\nS2:\n1 2", "1,2,3\n1,1,2\n1,1,", "1 | 1 | 2\n1 | 1\n1",
+            "1 | 1 1 3\n2 | 1 1\n3 | 1",
+            "1 1 1 2\n2 1 1\n3 1", "| 1 | 2 | 3 |\n| 1 | 1 | 2 |\n| 1 | 1 |",
+            "| index | S1 | S2 |\n|---|---|---|\n| 1 | 1 | 1 |\n| 2 | 1 | 1 |",
+            "S1 | 3 | 1 1 2\nS2 | 3 | 1", "S1\t1\t\t2\nS2\t1", "Figure 7\nS1: 1\nS2: 1",
+            "S1: 1 1\nS2: 1\nnextIndex: 3 3", "S1: 1 1 1\n2 3\nS2: 1", "S1 (T3): 1 1\nS2: 1",
+        ])
+    func unclearForms(text: String) {
+        let refusal = #expect(throws: GivenLogs.Refusal.self) { try GivenLogs(text) }
+        if case .unclear = refusal { return }
+        Issue.record("\(String(describing: refusal))")
+    }
+
+    @Test("a role in parentheses is a setting")
+    func roles() throws {
+        let world: Simulation = try world(of: "S1 (follower): 1\nS2 (Leader): 1\nS3 (down): 1")
+        #expect(
+            world.currentLeader == NodeID(2) && world.states.map(\.isUp) == [true, true, false])
     }
 
     @Test("a setting's number means the log with that label")
@@ -133,7 +170,8 @@ struct LogQuestionTests {
             ("1 2 | 1 | 1 leader=1 commit=2", .cannotCommit(2)), ("1 commit=1", .commitNeedsLeader),
             ("1 leader=4", .badValue(name: "leader", value: "4")), ("1 x", .unknownWord("x")),
             ("111445566", .termOutOfRange), ("1|1|1|1|1|1|1|1|1|1", .tooManyNodes),
-            ("(1,1) (2,1) | (1,1) | -", .noLogs), ("1:1 2:1", .unknownWord("2:1")),
+            ("(1,1) (2,1) | (1,1) | -", .unclear("(1,1) (2,1)")), ("1:1 2:1", .unknownWord("2:1")),
+            ("a (leader): 1 | b (leader): 1", .badValue(name: "leader", value: "a,b")),
             ("Server 1 1 | Server 2 1", .badName("Server, Server")),
             ("1|1|1|2|4|4 4 4|4 4 5|4 6", .impossible(.undecided)),
         ] as [(String, GivenLogs.Refusal)])

@@ -81,7 +81,7 @@ struct WatchCommand: ParsableCommand, ValidatedCommand {
         model.offerLibrary()
         if isTour { model.startTour() }
         if let logs {
-            let chosen: String = rules.map { "rules=\($0.rawValue) | " } ?? ""
+            let chosen: String = rules.map { "rules=\($0.rawValue)\n" } ?? ""
             if let refusal = model.start(fromLogs: chosen + logs) { throw reportError(refusal) }
         }
         if let from, let chapters = model.begin(at: from), notice == nil {

@@ -6,6 +6,8 @@ package struct GivenLogs: Sendable {
     package enum Refusal: Error, Hashable, Sendable {
         case noLogs
         case unknownWord(String)
+        /// A row that has more than one reading.
+        case unclear(String)
         case hole
         case tooManyNodes, tooManyEntries, termOutOfRange
         /// The value of `leader=`, `term=`, `commit=`, `down=` or `rules=`.
@@ -40,12 +42,11 @@ package struct GivenLogs: Sendable {
 
     /// Commas and brackets are ignored, and `-` is an empty log.
     package init(_ text: String) throws(Refusal) {
-        let typed = LogsText(text)
+        let typed = try LogsText(text)
         var labels: [String?] = []
         for row in typed.rows {
-            let (label, log) = try Self.row(row)
-            labels.append(label)
-            logs.logs.append(log)
+            labels.append(try row.name())
+            logs.logs.append(TermList(try row.terms()))
         }
         guard !labels.isEmpty else { throw .noLogs }
         guard labels.count <= Self.mostNodes else { throw .tooManyNodes }
@@ -57,44 +58,21 @@ package struct GivenLogs: Sendable {
         // In `Server 1 1 2 | Server 2 1`, a part of each label would count as an entry.
         guard Set(names).count == names.count else { throw .badName(names.joined(separator: ", ")) }
         for setting in typed.settings { try read(setting) }
+        try readRoles(of: typed.rows)
         if names == usual { names = [] }
     }
 
-    private static func row(_ text: String) throws(Refusal) -> (label: String?, log: TermList) {
-        // Read as terms, pairs of an index and a term would be another log.
-        guard !LogsText.hasPairs(text) else { throw .noLogs }
-        var words: [Substring] = LogsText.fields(of: text[...])
-        var label: String?
-        if let colon = text.firstIndex(of: ":") {
-            label = try name(ofLabel: LogsText.fields(of: text[..<colon]))
-            words = LogsText.fields(of: text[colon...].dropFirst())
-        } else if words.first?.first?.isLetter == true {
-            label = String(words.removeFirst())
-        }
-        var terms: [Term] = []
-        for word in words where word != "-" {
-            guard word != "_" else { throw .hole }
-            guard word.allSatisfy({ $0.isASCII && $0.isNumber }) else {
-                throw .unknownWord(String(word))
+    /// Reads `S1 (leader):` as `leader=S1`, and `S2 (down):` as `down=S2`.
+    private mutating func readRoles(of rows: [TypedRow]) throws(Refusal) {
+        for (node, row) in zip(logs.nodes, rows) {
+            if row.role == .down { down.insert(node) }
+            guard row.role == .leader else { continue }
+            if let leader, leader != node {
+                let both: String = names[leader.arrayIndex] + "," + names[node.arrayIndex]
+                throw .badValue(name: "leader", value: both)
             }
-            guard let term = Int(word), (1...highestTerm).contains(term) else {
-                throw .termOutOfRange
-            }
-            terms.append(term)
+            leader = node
         }
-        guard terms.count <= mostEntries else { throw .tooManyEntries }
-        return (label, TermList(terms))
-    }
-
-    /// A name is one word that begins with a letter: `Server 1:` is Server1, and `1:` is S1.
-    private static func name(ofLabel words: [Substring]) throws(Refusal) -> String? {
-        guard let first = words.first else { return nil }
-        let isWord: Bool = first.first?.isLetter == true
-        if words.count == 1 { return isWord ? String(first) : "S" + String(first) }
-        guard isWord, words.count == 2, words[1].count <= 2 else {
-            throw .unknownWord(String(words[words.count - 1]) + ":")
-        }
-        return String(first) + String(words[1])
     }
 
     private mutating func read(_ setting: String) throws(Refusal) {

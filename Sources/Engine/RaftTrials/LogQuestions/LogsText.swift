@@ -1,79 +1,137 @@
+import RaftSim
+
 /// Typed or pasted logs, cut into one row for each node, and the settings among them.
 ///
-/// A line break, a semicolon and a `|` each end a row. Nothing between two bars of one line is an
-/// empty log: to skip it would change the majority.
+/// A bar has two meanings. It ends a log in a list, and a cell in a table:
+///
+///     1 1 2 | 1 1 | 1          | S1 | 1 | 1 | 2 |
+///                              | S2 | 1 | 1 |   |
+///
+/// Several lines are a table if they have labels, or if each starts with a bar. Then only a line
+/// break ends a log. A text that could be either is refused, because a wrong guess would change the
+/// majority. For the same reason, nothing between two bars of a list is an empty log.
 struct LogsText {
-    private(set) var rows: [String] = []
+    private(set) var rows: [TypedRow] = []
     /// Such as `term=3,3,4`, without any spaces that they were typed with.
     private(set) var settings: [String] = []
 
     private static let settingNames = ["leader", "down", "term", "terms", "commit", "rules"]
 
-    init(_ text: String) {
-        let narrow = String(String.UnicodeScalarView(text.unicodeScalars.map(Self.narrowed)))
-        for line in narrow.split(whereSeparator: { $0.isNewline || $0 == ";" }) {
-            let cells = line.split(separator: "|", omittingEmptySubsequences: false)
-            for (place, cell) in cells.enumerated() {
-                read(cell, isBetweenBars: place > 0 && place < cells.count - 1)
+    init(_ text: String) throws(GivenLogs.Refusal) {
+        let plain = String(String.UnicodeScalarView(text.unicodeScalars.map(Self.plain)))
+        var texts: [Substring] = plain.split { $0.isNewline }.filter { !Self.isFiller($0) }
+        let hasLineBreaks: Bool = texts.count { Self.hasLogs($0) } > 1
+        // Where a line break can't be typed, a semicolon stands for it.
+        if !hasLineBreaks { texts = texts.flatMap { $0.split { $0 == ";" } } }
+        let areRules: [Bool] = texts.filter(Self.hasLogs).map(Self.isRule)
+        let hasMarkdownHeader: Bool =
+            areRules.starts(with: [false, true]) && areRules.count { $0 } == 1
+        texts.removeAll { Self.isRule($0) || Self.isFiller($0) }
+        var lines: [[String]] = []
+        for text in texts {
+            let cells: [String] = readSettings(in: text)
+            if !cells.isEmpty { lines.append(cells) }
+        }
+        let isFramed: Bool = texts.allSatisfy { !Self.hasLogs($0) || Self.startsWithBar($0) }
+        let hasLabels: Bool = lines.contains { TypedRow(cells: $0).hasLabel }
+        let hasLists: Bool = lines.contains {
+            $0.dropFirst().contains(where: TypedRow.isLabeledLog)
+        }
+        if lines.count > 1, isFramed || hasLabels, !hasLists {
+            rows = lines.map { TypedRow(cells: $0) }
+        } else {
+            rows = try Self.rows(inLists: lines, mayBeTable: hasLineBreaks)
+        }
+        let hasLineForEachRow: Bool = rows.count == lines.count
+        rows =
+            hasLineForEachRow
+            ? try TypedTable(rows, hasMarkdownHeader: hasMarkdownHeader).logs()
+            : TypedTable.withoutIndexes(inList: rows)
+        if rows.count == 1 { rows = rows[0].listsSideBySide }
+    }
+
+    /// Reads lines in which each bar ends a log.
+    private static func rows(inLists lines: [[String]], mayBeTable: Bool)
+        throws(GivenLogs.Refusal) -> [TypedRow]
+    {
+        var rows: [TypedRow] = []
+        for cells in lines {
+            let logs: [TypedRow] = cells.map { TypedRow(cells: [$0]) }
+            let labelsNextCell: Bool = zip(logs, logs.dropFirst()).contains {
+                $0.hasLabel && $0.words.isEmpty && !$1.hasLabel
             }
+            let beginsWithCell: Bool =
+                logs.count > 1 && !logs[1].hasLabel && logs[0].words.count == 1
+            if labelsNextCell || mayBeTable && beginsWithCell {
+                throw .unclear(TypedRow(cells: cells).text)
+            }
+            rows += logs
         }
-        if beginsWithIndexes { rows.removeFirst() }
-        if rows.count == 1 { rows = Self.lists(in: rows[0]) }
+        return rows
     }
 
-    /// The words of a row, without commas and brackets.
-    static func fields(of text: Substring) -> [Substring] {
-        text.split { " ,[](){}".contains($0) }
-    }
+    // MARK: Characters and lines
 
-    /// A Chinese keyboard types full-width digits and punctuation.
-    private static func narrowed(_ character: Unicode.Scalar) -> Unicode.Scalar {
-        if character == "、" { return "," }
-        guard (0xFF01...0xFF5E).contains(character.value) else { return character }
-        return Unicode.Scalar(character.value - 0xFEE0) ?? character
-    }
-
-    /// Whether a row has entries such as `(1, 1) (2, 1)`.
-    static func hasPairs(_ row: String) -> Bool {
-        let groups: [Substring] = row.split { ")]".contains($0) }
-        let insides: [Substring] = groups.map { group in group.drop { !"([".contains($0) } }
-        return insides.count(where: { numbers(in: $0).count == 2 }) > 1
-    }
-
-    private static func numbers(in text: Substring) -> [Int] {
-        fields(of: text).compactMap { Int($0) }
-    }
-
-    /// Whether the first row only numbers the columns. It says "index", or it counts up without a
-    /// label above three or more logs that all have one.
-    private var beginsWithIndexes: Bool {
-        guard rows.count > 1 else { return false }
-        let words: [Substring] = Self.fields(of: rows[0].lowercased()[...])
-        if words.contains(where: { $0 == "index" || $0 == "index:" }) { return true }
-        let indexes: [Int] = Self.numbers(in: rows[0][...])
-        guard rows.count > 3, indexes.count > 2, indexes.count == words.count else { return false }
-        let countsUp: Bool = zip(indexes, indexes.dropFirst()).allSatisfy { $1 > 0 && $1 - 1 == $0 }
-        return countsUp && rows.dropFirst().allSatisfy { $0.contains(":") }
-    }
-
-    /// `[1, 1, 2], [1, 1], [1]` is three logs, but `[1][1][2]` is one.
-    private static func lists(in row: String) -> [String] {
-        let parts: [Substring] = row.split(separator: "]").filter { part in
-            part.contains { $0 != " " && $0 != "," }
+    /// Chinese keyboards, web pages and drawn tables have their own digits, spaces and lines.
+    private static func plain(_ character: Unicode.Scalar) -> Unicode.Scalar {
+        switch character {
+        case "、": ","
+        case "│", "┃", "║": "|"
+        case "–", "—", "−": "-"
+        case "\u{FF01}"..."\u{FF5E}": Unicode.Scalar(character.value - 0xFEE0) ?? character
+        default: CharacterClasses.isCopiedSpace(character) ? " " : character
         }
-        let areLists: Bool = parts.count > 1 && parts.allSatisfy { $0.contains("[") }
-        let areEntries: Bool = parts.allSatisfy { numbers(in: $0).count == 1 }
-        return areLists && !areEntries ? parts.map { String($0) } : [row]
     }
 
-    private mutating func read(_ cell: Substring, isBetweenBars: Bool) {
-        let words = Self.words(of: cell)
-        // A lone `=` follows a label, as in `S1 = [1, 2]`.
-        settings += words.filter { $0.contains("=") && $0.count > 1 }
-        let rest = words.map { $0 == "=" ? ":" : $0 }.filter { !$0.contains("=") }
-        let isEmptyLog = words.isEmpty && isBetweenBars
-        if isEmptyLog || !rest.isEmpty { rows.append(rest.joined(separator: " ")) }
+    /// Whether a line is blank, a code fence, or the bracket that opens or closes a list of logs.
+    /// Two tabs or commas are a spreadsheet's empty row, which may be a log.
+    private static func isFiller(_ line: Substring) -> Bool {
+        let marks: [Character] = line.filter { !$0.isWhitespace && $0 != "," }
+        if marks.isEmpty { return line.count { $0 == "\t" || $0 == "," } < 2 }
+        let isBracket: Bool = marks.count == 1 && "[]{}".contains(marks[0])
+        return isBracket || LookalikeCharacters.isFence(line.utf8)
     }
+
+    /// Whether a line is one of a table's horizontal rules, such as `|---|:-:|` or `├──┼──┤`.
+    private static func isRule(_ line: Substring) -> Bool {
+        func isDrawn(_ character: Character) -> Bool { ("─"..."╿").contains(character) }
+        guard line.allSatisfy({ "-=+|: \t".contains($0) || isDrawn($0) }) else { return false }
+        let strokes: [Substring] = line.split { !"-=:".contains($0) }
+        return line.contains(where: isDrawn) || strokes.contains { $0.count > 2 }
+    }
+
+    private static func startsWithBar(_ line: Substring) -> Bool {
+        line.first { !$0.isWhitespace } == "|"
+    }
+
+    /// Whether a line has more than settings.
+    private static func hasLogs(_ line: Substring) -> Bool {
+        words(of: line).contains { !isSetting($0) }
+    }
+
+    // MARK: Settings
+
+    /// Takes the settings out of a line.
+    /// - Returns: what is left between its bars, with its tabs.
+    private mutating func readSettings(in line: Substring) -> [String] {
+        let parts = line.split(omittingEmptySubsequences: false) { $0 == "|" || $0 == ";" }
+        var cells: [String] = []
+        for (place, part) in parts.enumerated() {
+            let words: [String] = Self.words(of: part)
+            settings += words.filter(Self.isSetting)
+            let rest: [String] = words.filter { !Self.isSetting($0) }
+            let isBetweenBars: Bool = place > 0 && place < parts.count - 1
+            let isEmptyCell: Bool = words.isEmpty && (isBetweenBars || parts.count == 1)
+            guard isEmptyCell || !rest.isEmpty else { continue }
+            let hasTabbedCells: Bool = parts.count == 1 && !part.contains("=" as Character)
+            // A lone `=` follows a label, as in `S1 = [1, 2]`.
+            let cell: String = rest.map { $0 == "=" ? ":" : $0 }.joined(separator: " ")
+            cells.append(hasTabbedCells ? String(part) : cell)
+        }
+        return cells
+    }
+
+    private static func isSetting(_ word: String) -> Bool { word.contains("=") && word.count > 1 }
 
     /// A setting is one word, even if it is typed as `term = 3, 3, 4`.
     private static func words(of cell: Substring) -> [String] {

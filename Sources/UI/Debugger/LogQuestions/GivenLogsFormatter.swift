@@ -20,6 +20,7 @@ package struct GivenLogsFormatter: Localizing {
         switch refusal {
         case .noLogs: say("logs.usage")
         case .unknownWord(let word): say("logs.unknownWord", ["word": word])
+        case .unclear(let row): say("logs.unclear", ["row": row])
         case .hole: say("logs.impossible", ["reason": say("logs.hole")])
         case .tooManyNodes: say("logs.tooManyNodes", ["most": GivenLogs.mostNodes])
         case .tooManyEntries: say("logs.tooManyEntries", ["most": GivenLogs.mostEntries])
