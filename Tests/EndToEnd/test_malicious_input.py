@@ -20,7 +20,7 @@ pytestmark = pytest.mark.cpu
 
 # Text that identifies the program's messages.
 NO_VERSION = ":1:1: the script does not start with a version line"
-NEEDS_QUOTES = "must be in quotes"
+NOT_A_SCRIPT = "this is not a recording or a script"
 NOT_UTF8 = ":3:6: the byte 0xFF is not valid UTF-8"
 LINE_TOO_LONG = ":3:1: the line is longer than 1048576 bytes"
 TOO_MANY_COMMANDS = ':200001:1: "step" exceeds the command limit; expected at most 200000'
@@ -75,13 +75,13 @@ def numbered(template, count):
 SCRIPTS = {
     "binary garbage": (lambda: os.urandom(1 << 20), [2], ""),
     "empty": (lambda: "", [2], NO_VERSION),
-    "NULs": (lambda: bytes(1 << 20), [2], NEEDS_QUOTES),
+    "NULs": (lambda: bytes(1 << 20), [2], NOT_A_SCRIPT),
     "invalid UTF-8": (lambda: HEADER.encode() + b'say "\xff\xfe\xed\xa0\x80"\n', [2], NOT_UTF8),
     "CRLF and BOM": (lambda: f'\ufeff{HEADER}say "x"\n'.replace("\n", "\r\n"), [0], "x"),
     "a line of 2 MiB": (lambda: HEADER + "say " + "x" * (2 << 20), [2], LINE_TOO_LONG),
     "a million blank lines": (lambda: HEADER + "\n" * 1_000_000, [0], ""),
     "a million commands": (lambda: HEADER + "step\n" * 1_000_000, [2], TOO_MANY_COMMANDS),
-    "a million errors": (lambda: "x\n" * 1_000_000, [2], TOO_MANY_ERRORS),
+    "a million errors": (lambda: HEADER + "x\n" * 1_000_000, [2], TOO_MANY_ERRORS),
     "62 MiB of comments": (lambda: HEADER + "#\n" * (31 << 20), [0], ""),
     "deep parentheses": (lambda: HEADER + "expect " + "(" * 500_000 + "leader\n", [2], TOO_DEEP),
     "deep negation": (lambda: HEADER + "expect " + "not " * 200_000 + "leader\n", [2], TOO_DEEP),

@@ -27,6 +27,8 @@ struct PageOpening {
     /// The module's memory ends at 2 GiB, and its allocator rounds up.
     private static let ownLimits = HistoryLimits(
         moves: HistoryLimits.ofRecording.moves, bytes: 1 << 30)
+    /// More errors of a script would push the screen out of the window.
+    private static let shownErrors = 5
     /// From this size on, the ring leaves room for the logs and a pane.
     private static let largeWindow = Size(width: 110, height: 28)
 
@@ -149,7 +151,10 @@ struct PageOpening {
         do throws(ParseErrors) {
             session = try SessionParser(file: l10n.say("host.script")).parse(Array(script.utf8))
         } catch {
-            let lines: [String] = ParseErrorFormatter(l10n).messages(error)
+            let first = ParseErrors(
+                errors: Array(error.errors.prefix(Self.shownErrors)),
+                isCutShort: error.errors.count > Self.shownErrors)
+            let lines: [String] = ParseErrorFormatter(l10n).messages(first)
             throw .error(lines.map { TextMetrics.escaped($0) }.joined(separator: "\n"))
         }
         if kind == .script, Self.isTooCostly(session) { throw tooLarge }

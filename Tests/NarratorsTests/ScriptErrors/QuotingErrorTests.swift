@@ -51,8 +51,8 @@ struct QuotingErrorTests {
                 #"7: "\u{7}" is a control character; expected the escape sequence \u{7}"#
             ),
             (
-                "say a\u{A0}b",
-                #"6: "\u{A0}" (U+00A0) must be in quotes; "#
+                "say a\u{200B}b",
+                #"6: "\u{200B}" (U+200B) must be in quotes; "#
                     + "expected plain spaces between words, or quotes around the word"
             ),
             (

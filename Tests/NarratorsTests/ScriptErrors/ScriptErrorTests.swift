@@ -401,6 +401,15 @@ struct ScriptErrorTests {
             ])
     }
 
+    @Test("a file of another kind gets one error, but a script with a wrong first line its own")
+    func otherKind() {
+        let problem = "this is not a recording or a script; expected raftarium 2 as the first line"
+        let page = "<!doctype html>\n<script>\nstep\n" + String(repeating: "f();\n", count: 200)
+        #expect(errors(page) == ["lesson.raft:1:1: \(problem)"])
+        #expect(errors("raftarum 2\ncluster nodes=3\nstep\n").joined().contains("did you mean"))
+        #expect(errors("# mine\ncluster nodes=x\nstpe\n").count == 2)
+    }
+
     @Test("a file must begin with its version")
     func version() {
         let missing =

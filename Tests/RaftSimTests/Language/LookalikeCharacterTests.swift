@@ -25,6 +25,8 @@ struct LookalikeCharacterTests {
             ("run until leader.", "run until leader"), ("::run 1s", "run 1s"),
             ("$ run 1s", "run 1s"), ("> run 1s", "run 1s"), ("`run 1s`", "run 1s"),
             ("run\u{A0}1s", "run 1s"), ("run\u{3000}1s  # 等", "run 1s"),
+            ("\u{2003}run\u{2002}1s\u{205F}", "run 1s"), ("$\u{A0}run\u{200A}1s.", "run 1s"),
+            ("say\u{A0}“a\u{3000}b”\u{A0}# c", #"say "a\u{3000}b""#),
         ])
     func meant(typed: String, read: String) throws {
         #expect(try SessionParser().parseLine(typed)?.description == read)

@@ -157,7 +157,7 @@ struct MalformedInputTests {
 
     @Test("parsing stops after 100 errors")
     func manyErrors() {
-        let text = Array(String(repeating: "bad\n", count: 100_000).utf8)
+        let text = Array(("raftarium 2\n" + String(repeating: "bad\n", count: 100_000)).utf8)
         let error = #expect(throws: ParseErrors.self) { try SessionParser().parse(text) }
         #expect(error?.errors.count == 100)
         #expect(error?.isCutShort == true)

@@ -14,6 +14,12 @@ package enum CharacterClasses {
         scalar.value < 0x20 || (0x7F...0x9F).contains(scalar.value)
     }
 
+    /// Whether `scalar` is one of the spaces of web pages and word processors, such as the
+    /// no-break, the thin or the ideographic space.
+    package static func isCopiedSpace(_ scalar: Unicode.Scalar) -> Bool {
+        !scalar.isASCII && scalar.properties.generalCategory == .spaceSeparator
+    }
+
     /// Characters that look like a space, are invisible or change the writing direction. Outside
     /// quotes they would make two different words look the same.
     package static func isDeceptive(_ scalar: Unicode.Scalar) -> Bool {

@@ -62,7 +62,7 @@ struct Lexer {
         }
         var tokens: [Token] = []
         while true {
-            while at < end, isSpace(bytes[at]) { advance() }
+            while at < end, isAtSpace { _ = try nextScalar() }
             guard at < end else { return tokens }
             if bytes[at] == UInt8(ascii: "#") {
                 commentStart = at
@@ -100,9 +100,16 @@ struct Lexer {
             kind: .word, text: String(decoding: bytes[first..<at], as: UTF8.self), column: start)
     }
 
-    func isSpace(_ byte: UInt8) -> Bool { byte == UInt8(ascii: " ") || byte == UInt8(ascii: "\t") }
+    private var isAtSpace: Bool {
+        let byte: UInt8 = bytes[at]
+        if byte < 0x80 { return byte == UInt8(ascii: " ") || byte == UInt8(ascii: "\t") }
+        guard let (scalar, _) = CharacterClasses.scalar(in: bytes, at: at, end: end) else {
+            return false
+        }
+        return CharacterClasses.isCopiedSpace(scalar)
+    }
 
-    private var isAtWordEnd: Bool { at >= end || isSpace(bytes[at]) || currentSymbol != nil }
+    private var isAtWordEnd: Bool { at >= end || isAtSpace || currentSymbol != nil }
 
     /// The symbol that begins at `at`, the longest that fits.
     var currentSymbol: PunctuationToken? {
@@ -249,6 +256,7 @@ extension Lexer {
         let start = self
         _ = try nextScalar()
         var data: [UInt8] = []
+        var hasSpace = false
         while at < end {
             let first = at
             if bytes[at] == UInt8(ascii: "\\") {
@@ -257,9 +265,10 @@ extension Lexer {
             }
             let scalar = try nextScalar()
             if closing.contains(scalar), isAtWordEnd {
-                guard isRecorded, !data.contains(UInt8(ascii: " ")) else { return data }
+                guard isRecorded, !hasSpace else { return data }
                 break
             }
+            if scalar == " " || CharacterClasses.isCopiedSpace(scalar) { hasSpace = true }
             data += bytes[first..<at]
         }
         guard isRecorded else { throw error }

@@ -16,13 +16,12 @@ package enum LookalikeCharacters {
 
     /// Whether the line is a Markdown code fence: ``` or ~~~, perhaps with a language's name.
     package static func isFence(_ line: some Collection<UInt8>) -> Bool {
-        let text = line.drop { $0 == UInt8(ascii: " ") }
-        guard let marker = text.first, marker == UInt8(ascii: "`") || marker == UInt8(ascii: "~"),
+        let text = String(decoding: line, as: UTF8.self).unicodeScalars.drop(while: isSpace)
+        guard let marker = text.first, marker == "`" || marker == "~",
             text.prefix(3).elementsEqual([marker, marker, marker])
         else { return false }
-        return text.drop { $0 == marker }.allSatisfy { byte in
-            (UInt8(ascii: "a")...UInt8(ascii: "z")).contains(byte | 0x20)
-                || [UInt8(ascii: " "), UInt8(ascii: "\r"), UInt8(ascii: "-")].contains(byte)
+        return text.drop { $0 == marker }.allSatisfy { scalar in
+            scalar.isASCII && scalar.properties.isAlphabetic || scalar == "-" || isSpace(scalar)
         }
     }
 
@@ -32,7 +31,7 @@ package enum LookalikeCharacters {
         let isPlain = word.unicodeScalars.allSatisfy { $0.isASCII || plain($0) != nil }
         guard isPlain, !word.hasPrefix("\"") else { return nil }
         for scalar in word.unicodeScalars {
-            if let plain = plain(scalar), plain != " " { return (scalar, plain) }
+            if let plain = plain(scalar) { return (scalar, plain) }
         }
         return nil
     }
@@ -41,8 +40,7 @@ package enum LookalikeCharacters {
 
     private static let replacements: [Unicode.Scalar: String] = [
         "→": "->", "⟶": "->", "➔": "->", "➜": "->", "⇒": "->", "≠": "!=", "≤": "<=", "≥": ">=",
-        "–": "-", "—": "-", "−": "-", "、": ",", "。": ".", "…": "..", "\u{A0}": " ",
-        "\u{2009}": " ", "\u{202F}": " ", "\u{3000}": " ",
+        "–": "-", "—": "-", "−": "-", "、": ",", "。": ".", "…": "..",
     ]
 
     private static func plain(_ scalar: Unicode.Scalar) -> String? {
@@ -59,14 +57,12 @@ package enum LookalikeCharacters {
         for scalar in word.unicodeScalars {
             let replacement = self.plain(scalar)
             let isSeparator =
-                replacement.map { ["|", ";", "(", ")", "->", " "].contains($0) } ?? false
+                replacement.map { ["|", ";", "(", ")", "->"].contains($0) } ?? false
             plain += isSeparator ? replacement ?? "" : String(scalar)
         }
-        return plain.split(separator: " ", omittingEmptySubsequences: false).map { word in
-            let all = word.unicodeScalars.map { self.plain($0) ?? String($0) }.joined()
-            let known = all.utf8.allSatisfy { $0 < 0x80 } ? all : String(word)
-            return isNodesWithComma(known) ? String(known.dropLast()) : known
-        }.joined(separator: " ")
+        let all = plain.unicodeScalars.map { self.plain($0) ?? String($0) }.joined()
+        let known = all.utf8.allSatisfy { $0 < 0x80 } ? all : plain
+        return isNodesWithComma(known) ? String(known.dropLast()) : known
     }
 
     /// Whether the word is a list of nodes with a trailing comma, like `n1,` in `n1, n2`.
@@ -82,9 +78,12 @@ package enum LookalikeCharacters {
     private static let prompts = ["$ ", "> ", "% ", "❯ ", "raftarium> ", ":"]
 
     private static func withoutPrompt(_ text: String) -> String {
-        var rest = text.drop { $0 == " " }
-        while let prompt = prompts.first(where: rest.hasPrefix) {
-            rest = rest.dropFirst(prompt.count).drop { $0 == " " }
+        var rest = text.drop { $0.isWhitespace }
+        func isNext(_ prompt: String) -> Bool {
+            rest.starts(with: prompt) { $0 == $1 || $0.isWhitespace && $1 == " " }
+        }
+        while let prompt = prompts.first(where: isNext) {
+            rest = rest.dropFirst(prompt.count).drop { $0.isWhitespace }
         }
         if rest.count > 2, rest.first == "`", rest.last == "`" {
             rest = rest.dropFirst().dropLast()
@@ -115,16 +114,20 @@ package enum LookalikeCharacters {
                 piece = rest
             } else if first == "\"" {
                 piece = rest.prefix(quoteLength(rest))
-            } else if first == " " || first == "\t" || first == "\r" {
-                piece = rest.prefix { $0 == " " || $0 == "\t" || $0 == "\r" }
+            } else if isSpace(first) {
+                piece = rest.prefix(while: isSpace)
             } else {
-                piece = rest.prefix { $0 != " " && $0 != "\t" && $0 != "\r" && $0 != "\"" }
+                piece = rest.prefix { !isSpace($0) && $0 != "\"" }
             }
-            let isWord = !["#", "\"", " ", "\t", "\r"].contains(first)
+            let isWord = first != "#" && first != "\"" && !isSpace(first)
             pieces.append(Piece(text: String(piece), isWord: isWord))
             rest = rest.dropFirst(piece.count)
         }
         return pieces
+    }
+
+    private static func isSpace(_ scalar: Unicode.Scalar) -> Bool {
+        [" ", "\t", "\r"].contains(scalar) || CharacterClasses.isCopiedSpace(scalar)
     }
 
     /// The length of a quoted text in scalars, including both quotes.

@@ -117,6 +117,8 @@ extension ParseError {
 
         // The order of lines
         case versionMissing
+        /// The whole file is something else, such as a web page.
+        case notScript
         case firstLineOnly
         case secondCluster
         case needsCluster

@@ -25,7 +25,29 @@ public struct SessionParser: Sendable {
 
     /// Parses a whole script and validates the order of its lines.
     public func parse(_ text: [UInt8]) throws(ParseErrors) -> Session {
-        try configured(for: text).parseLines(text)
+        var commands = 0
+        do throws(ParseErrors) {
+            return try configured(for: text).parseLines(text, counting: &commands)
+        } catch {
+            // In a file of another kind, nearly every line is wrong, and no single error helps.
+            guard error.errors.count > commands, !Self.beginsAsScript(text) else { throw error }
+            let problem = ParseError(
+                column: 1, .notScript, expected: .firstLine(version: Session.formatVersion))
+            throw ParseErrors(errors: [placed(problem, 1)], isCutShort: false)
+        }
+    }
+
+    /// Whether the first word outside comments and fences is a command, or there is none.
+    private static func beginsAsScript(_ text: [UInt8]) -> Bool {
+        let start = String(decoding: text.prefix(SessionLimits.lineBytes), as: UTF8.self)
+        for line in start.split(whereSeparator: { $0.isNewline }) {
+            let code: Substring = line.drop { $0.isWhitespace || $0 == "\u{FEFF}" }
+            if code.isEmpty || code.first == "#" || LookalikeCharacters.isFence(code.utf8) {
+                continue
+            }
+            return Grammar.row(named: String(code.prefix { !$0.isWhitespace })) != nil
+        }
+        return true
     }
 
     /// A copy of this parser with `isRecording` set to match `text`.
@@ -35,7 +57,10 @@ public struct SessionParser: Sendable {
         return parser
     }
 
-    private func parseLines(_ text: [UInt8]) throws(ParseErrors) -> Session {
+    /// - Parameter commands: is increased for each line that is a valid command.
+    private func parseLines(_ text: [UInt8], counting commands: inout Int) throws(ParseErrors)
+        -> Session
+    {
         var session = Session()
         var order = SessionOrder()
         var failure = ParseErrors(errors: [], isCutShort: false)
@@ -48,6 +73,7 @@ public struct SessionParser: Sendable {
             do throws(ParseError) {
                 if let read = try parseLine(text, range: start..<end, number: number) {
                     let line = read.line
+                    commands += 1
                     guard session.lines.count < SessionLimits.commands else {
                         isFull = true
                         throw line.fail(

@@ -113,6 +113,7 @@ package struct ParseErrorFormatter: Localizing {
         case .namesAgain(let node): say("parse.namesAgain", ["node": node])
         case .leavesNoVoter: say("parse.leavesNoVoter")
         case .versionMissing: say("parse.versionMissing")
+        case .notScript: say("parse.notScript")
         case .firstLineOnly: say("parse.firstLineOnly")
         case .secondCluster: say("parse.secondCluster")
         case .needsCluster: say("parse.needsCluster")
