@@ -139,7 +139,7 @@ struct TOMLTests {
             ("a = \"open\nc = 3", "{c:3}", [1]), ("a = \"\"\"open\nc = 3", "{c:3}", [1]),
             ("a = [\n 1,\n what,\n 3,\n]\nc = 3", "{c:3}", [3]), ("a = [1\nc = 3", "{c:3}", [2]),
             ("[s]\na = 1\n[t\na = 2", "{s:{a:1} t:{a:2}}", [3]),
-            ("[s]\na = 1\n\u{A0}[t.u]\na = 2", "{s:{a:1} t:{u:{a:2}}}", [3]),
+            ("[s]\na = 1\n\u{200B}[t.u]\na = 2", "{s:{a:1} t:{u:{a:2}}}", [3]),
             ("[s]\na = 1\n[t]\n[s]\nb = 2", "{s:{a:1 b:2} t:{}}", [4]),
             ("s = 1\n[[s]]\nb = 2", "{s:1}", [2]), ("[s]\n[]\na = 1", "{s:{}}", [2]),
         ])
@@ -149,10 +149,19 @@ struct TOMLTests {
         #expect(errors.map(\.line) == lines)
     }
 
+    @Test("a space from a web page is a space, but stays as it is in a string")
+    func copiedSpaces() {
+        let text = "\u{A0}[s]\na\u{2009}=\u{3000}1\u{A0}# one\nb = [\u{202F}\"x\u{A0}y\"]"
+        let (table, errors) = TOMLTable.readSkippingErrors(text)
+        let plain: TOMLTable = TOMLTable.readSkippingErrors("[s]\na = 1\nb = [\"x\u{A0}y\"]").table
+        #expect(errors.isEmpty && TOMLTests.said(.table(table)) == TOMLTests.said(.table(plain)))
+        #expect(TOMLTests.said(.table(table)).contains("\u{A0}"))
+    }
+
     @Test("invisible characters and curly quotes are identified")
     func lookalikes() {
-        let errors = TOMLTable.readSkippingErrors("a =\u{A0}1\nb = “x”\nc\u{200B} = 1").errors
-        #expect(errors.map(\.kind) == [.invisible("00A0"), .curlyQuote("“"), .invisible("200B")])
+        let errors = TOMLTable.readSkippingErrors("a =\u{FEFF}1\nb = “x”\nc\u{200B} = 1").errors
+        #expect(errors.map(\.kind) == [.invisible("FEFF"), .curlyQuote("“"), .invisible("200B")])
     }
 }
 

@@ -49,7 +49,7 @@ package struct LessonSearch {
     package let isCodeName: Bool
 
     package init(_ query: String) {
-        words = query.lowercased().split { $0 == " " || $0 == "(" || $0 == ")" }.map {
+        words = query.lowercased().split { $0.isWhitespace || $0 == "(" || $0 == ")" }.map {
             Array($0.utf8)
         }
         isCodeName =

@@ -66,7 +66,16 @@ private struct TOMLReader {
         return true
     }
 
-    mutating func skipSpaces() { while next == " " || next == "\t" { offset += 1 } }
+    mutating func skipSpaces() { while let length = spaceLength { offset += length } }
+
+    /// The length in bytes of the space that comes next, if one does. TOML allows only plain spaces
+    /// and tabs, but a line that was copied from a web page has others.
+    private var spaceLength: Int? {
+        guard bytes[offset] >= 0x80 else { return next == " " || next == "\t" ? 1 : nil }
+        let text = String(decoding: bytes[offset...].prefix(3), as: UTF8.self)
+        guard let scalar = text.unicodeScalars.first, scalar.isSpaceSeparator else { return nil }
+        return UTF8.width(scalar)
+    }
 
     /// Skips spaces, comments and line breaks.
     mutating func skipBlanks() {
@@ -387,9 +396,9 @@ private struct TOMLReader {
     }
 
     private mutating func skipWord() {
-        while !isAtEnd {
+        while !isAtEnd, spaceLength == nil {
             switch next {
-            case " ", "\t", "\n", "\r", ",", "]", "}", "#": return
+            case "\n", "\r", ",", "]", "}", "#": return
             default: offset += 1
             }
         }

@@ -12,7 +12,16 @@ extension Double {
     }
 }
 
+extension Unicode.Scalar {
+    var isSpaceSeparator: Bool { properties.generalCategory == .spaceSeparator }
+}
+
 extension String {
+    /// The text with plain spaces in place of no-break, thin, ideographic and other ones.
+    package var withPlainSpaces: String {
+        String(UnicodeScalarView(unicodeScalars.map { $0.isSpaceSeparator ? " " : $0 }))
+    }
+
     /// Wraps the text at spaces. Unlike on the screen, a long word is never broken, so that paths
     /// and commands can be copied.
     /// - Parameters:

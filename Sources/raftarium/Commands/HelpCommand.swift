@@ -39,6 +39,7 @@ struct HelpCommand: ParsableCommand {
             let parser = ParserMessageTranslator(l10n.catalog)
             return printOut(parser.translate(Raftarium.helpMessage()) + HelpCommand.topics)
         }
+        let words: [String] = words.flatMap { $0.splitAtCopiedSpaces }
         if words.count == 1, let page = HelpCommand.page(on: words[0]) { return printOut(page) }
         let text = words == ["-"] ? try ScriptFile.text(of: "-") : words.joined(separator: " ")
         // The loading thread needs these next, so build them meanwhile.

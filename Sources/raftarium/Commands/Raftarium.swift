@@ -61,7 +61,7 @@ struct Raftarium: ParsableCommand {
         ProcessMemory.isMeasured.store(true, ordering: .relaxed)
         HelpCommand.preloadIndex(for: CommandLine.arguments)
         do {
-            var command = try parseAsRoot()
+            var command = try parseArguments()
             try command.run()
         } catch let found {
             let isUsageError = exitCode(for: found) == .validationFailure
@@ -82,11 +82,31 @@ struct Raftarium: ParsableCommand {
         }
     }
 
+    /// A shell doesn't split at the no-break space in a `--nodes 3` from a web page.
+    /// A title or a file name may contain such a space, so a valid call is never split.
+    private static func parseArguments() throws -> any ParsableCommand {
+        do {
+            return try parseAsRoot()
+        } catch {
+            let arguments = Array(CommandLine.arguments.dropFirst())
+            let words: [String] = arguments.flatMap { $0.splitAtCopiedSpaces }
+            guard words != arguments, let command = try? parseAsRoot(words) else { throw error }
+            return command
+        }
+    }
+
     /// If the caller closed a standard stream, the next file opened would get its descriptor.
     private static func keepStandardFilesOpen() {
         for file in STDIN_FILENO...STDERR_FILENO where fcntl(file, F_GETFD) < 0 {
             _ = open("/dev/null", O_RDWR)
         }
+    }
+}
+
+extension String {
+    /// The words of an argument that has spaces at which a shell doesn't split.
+    var splitAtCopiedSpaces: [String] {
+        isEmpty ? [self] : split { $0.isWhitespace && !$0.isASCII }.map { String($0) }
     }
 }
 

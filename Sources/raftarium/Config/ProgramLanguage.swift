@@ -43,7 +43,9 @@ struct ProgramLanguage {
         arguments: CommandLine.arguments, environment: ProcessInfo.processInfo.environment)
 
     init(arguments: [String], environment: [String: String]) {
-        self.init(named: ProgramLanguage.named(in: arguments), environment: environment)
+        let words: [String] = arguments.flatMap { $0.splitAtCopiedSpaces }
+        let named: String? = Self.named(in: arguments) ?? Self.named(in: words)
+        self.init(named: named, environment: environment)
     }
 
     /// - Parameter named: a code or a file; nil for the locale's language.

@@ -121,7 +121,7 @@ struct ConfigTests {
 
     @Test("an unreadable line is reported, and the settings around it apply")
     func unreadableLine() {
-        let text = "mouse = false\ntheme =\u{A0}\"mono\"\nlayout = \"hall\"\n"
+        let text = "mouse = false\ntheme =\u{200B}\"mono\"\nlayout = \"hall\"\n"
         let (config, problems) = Config.read(text, file: "c.toml")
         #expect(config.usesMouse == false && config.theme == nil && config.layout == .hall)
         #expect(problems.count == 1 && problems[0].hasPrefix("c.toml:2: "))

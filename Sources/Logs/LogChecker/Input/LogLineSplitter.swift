@@ -89,10 +89,13 @@ package struct LogLineSplitter {
         if endsWithReturn == true { chunk = chunk.map { $0 == 0x0D ? 0x0A : $0 } }
     }
 
-    /// The line without color codes and without the `\r` of a Windows line ending.
+    /// The line with plain spaces, without color codes, and without the `\r` of a Windows line
+    /// ending.
     private func stripped(_ line: ArraySlice<UInt8>) -> ArraySlice<UInt8> {
         var line = line
         if line.last == UInt8(ascii: "\r") { line.removeLast() }
+        guard line.fastIndex(of: 0x1B, orNonASCII: true) != nil else { return line }
+        line = line.withPlainSpaces
         guard line.fastIndex(of: 0x1B) != nil else { return line }
         var plain: [UInt8] = []
         var isColor = false
@@ -108,8 +111,35 @@ package struct LogLineSplitter {
 }
 
 extension ArraySlice<UInt8> {
+    /// A log that was copied from a web page has no-break spaces, and others of Unicode's. This
+    /// doesn't decode the line, because its other bytes may be in any encoding.
+    fileprivate var withPlainSpaces: ArraySlice<UInt8> {
+        var plain: [UInt8] = []
+        var copied: Int = startIndex
+        for index in indices where self[index] >= 0xC2 {
+            guard let length = spaceLength(at: index) else { continue }
+            plain += self[copied..<index]
+            plain.append(UInt8(ascii: " "))
+            copied = index + length
+        }
+        return plain.isEmpty ? self : ArraySlice(plain + self[copied...])
+    }
+
+    private func spaceLength(at index: Int) -> Int? {
+        guard index + 1 < endIndex else { return nil }
+        let third: UInt8 = index + 2 < endIndex ? self[index + 2] : 0
+        switch (self[index], self[index + 1], third) {
+        case (0xC2, 0xA0, _): return 2
+        case (0xE1, 0x9A, 0x80), (0xE2, 0x80, 0x80...0x8A), (0xE2, 0x80, 0xAF), (0xE2, 0x81, 0x9F),
+            (0xE3, 0x80, 0x80):
+            return 3
+        default: return nil
+        }
+    }
+
     /// The first index of a byte, searching eight bytes at a time.
-    fileprivate func fastIndex(of byte: UInt8) -> Int? {
+    @inline(__always)
+    fileprivate func fastIndex(of byte: UInt8, orNonASCII: Bool = false) -> Int? {
         let ones: UInt64 = 0x0101_0101_0101_0101
         return withUnsafeBytes { bytes in
             var offset = 0
@@ -117,12 +147,14 @@ extension ArraySlice<UInt8> {
                 let next = bytes.loadUnaligned(fromByteOffset: offset, as: UInt64.self)
                 let others = UInt64(littleEndian: next) ^ ones * UInt64(byte)
                 // This sets the highest bit only in a zero byte, and possibly in bytes after it.
-                let found = (others &- ones) & ~others & ones << 7
+                let zeros = (others &- ones) & ~others
+                let found = (orNonASCII ? zeros | others : zeros) & ones << 7
                 if found != 0 { return startIndex + offset + found.trailingZeroBitCount / 8 }
                 offset += 8
             }
             while offset < bytes.count {
-                if bytes[offset] == byte { return startIndex + offset }
+                let isFound: Bool = bytes[offset] == byte || orNonASCII && bytes[offset] >= 0x80
+                if isFound { return startIndex + offset }
                 offset += 1
             }
             return nil

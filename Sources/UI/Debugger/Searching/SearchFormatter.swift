@@ -148,7 +148,7 @@ package struct SearchFormatter: Localizing {
 extension Condition {
     /// Parses a script condition or `two leaders`. Error columns refer to the whole line.
     package init(asked part: Substring) throws(ParseError) {
-        let isTwoLeaders = part.split(separator: " ") == ["two", "leaders"]
+        let isTwoLeaders = part.split { $0.isWhitespace } == ["two", "leaders"]
         self = isTwoLeaders ? .leaders(.greaterOrEqual, 2) : try SessionParser.condition(in: part)
     }
 

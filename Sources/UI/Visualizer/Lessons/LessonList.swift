@@ -66,7 +66,7 @@ struct LessonList: KeyedOverlay {
     }
 
     mutating func handle(paste text: String, in model: Model) -> [Effect]? {
-        filter += text.replacing("\n", with: " ")
+        filter += text.withPlainSpaces.replacing("\n", with: " ")
         return []
     }
 

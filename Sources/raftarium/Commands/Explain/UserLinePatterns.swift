@@ -1,7 +1,7 @@
 import ArgumentParser
-import TerminalUI
 import Localization
 import LogChecker
+import TerminalUI
 
 /// The user's explanations of what log lines mean, given with `--read`. Each value is a pattern, or
 /// a file with one pattern per line.
@@ -26,7 +26,7 @@ struct UserLinePatterns {
 
     private mutating func read(_ text: String, at location: String) throws {
         do throws(UserLinePattern.Problem) {
-            patterns.append(try UserLinePattern(text))
+            patterns.append(try UserLinePattern(text.withPlainSpaces))
         } catch {
             throw ValidationError(location + UserLinePatterns.sentence(error, text))
         }

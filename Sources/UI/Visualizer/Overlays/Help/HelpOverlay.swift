@@ -54,7 +54,7 @@ struct HelpOverlay: KeyedOverlay {
 
     private mutating func append(_ text: String) -> [Effect] {
         offset = 0
-        return search(for: question + text)
+        return search(for: question + text.withPlainSpaces)
     }
 
     private mutating func search(for new: String) -> [Effect] {

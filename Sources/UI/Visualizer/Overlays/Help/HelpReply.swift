@@ -48,7 +48,7 @@ package struct HelpReply: Sendable {
 
     /// - Parameter question: it may also be a word, a message or a piece of a log.
     package init(to question: String, from index: HelpIndex) {
-        let text: String = index.inEnglish(question)
+        let text: String = index.inEnglish(question.withPlainSpaces)
         let (direct, ranked) = index.search(text)
         parts = direct.map { HelpReply.part(lookedUp: $0, index) }
         isDoubtful = direct.isEmpty && ranked.first?.answers(text) == false
