@@ -56,6 +56,7 @@ SCRIPTS = {
     ),
     "UTF-16": ((HEADER + "run 1s\n").encode("utf-16"), "run", 0, RUN_SUMMARY),
     "GBK": ((HEADER + 'say "领导者"\n' * 2).encode("gbk"), "run", 2, NOT_UTF8),
+    "a web page": ("<!doctype html>\n" + "<p>\n" * 200, "run", 2, "this is not a recording"),
     "no final newline": (RECORDED + "@22 expect leaders == 7", "verify", 1, "FAILED"),
     "eight minutes of playing": (
         RECORDED + "@22 workload clients=5 keys=10 puts=50% rate=50/s\n@4100000 crash n1  # 392s\n",
@@ -88,6 +89,28 @@ def test_script_is_understood_or_rejected_in_one_line(program, folder, name):
     assert message in result.output
     if code == 2:
         assert len(result.output.splitlines()) == 1
+
+
+@pytest.mark.parametrize("space", ["\u00a0", "\u2009", "\u3000"])
+def test_a_space_from_a_web_page_is_a_space(program, folder, space):
+    def assert_alike(*arguments, text=""):
+        plain = program.run(*arguments, input=text)
+        copied = [argument.replace(" ", space) for argument in arguments]
+        result = program.run(*copied, input=text.replace(" ", space))
+        assert (result.code, result.output.replace(space, " ")) == (plain.code, plain.output)
+
+    typed = "run 1s\ncrash n1\nnode n2\n:goto 5\np\nx = 1\nlogs 1 2 | 1 | 1\n"
+    assert_alike("--linear", "--no-record", "--seed", "1", text=typed)
+    assert_alike("explain", "-", text="".join(LOG_LINES))
+    assert_alike("help", "what is a split vote")
+    output = program.output("--linear", "--no-record", f"--nodes{space}2", input="nodes\n")
+    assert "n2" in output and "n3" not in output
+
+
+def test_a_space_from_a_web_page_stays_in_free_text(program, folder):
+    lines = ["say\u00a0one\u3000two", 'propose\u00a0n1 put k "a\u3000b"']
+    recording, _ = record(program, folder, ["run 1s", *lines])
+    assert "one\\u{3000}two" in recording and "a\\u{3000}b" in recording
 
 
 def test_fmt_preserves_comments_permissions_and_symlinks(program, folder):

@@ -36,7 +36,7 @@ final class PageEngine {
             open(opening, isLinear: word(1) == "linear", to: &json)
         case "turn", "line", "save":
             if word(0) == "turn" { session?.turn() }
-            if word(0) == "line" { session?.answer(word(1)) }
+            if word(0) == "line" { session?.answer(word(1), after: word(2)) }
             if word(0) == "save" { session?.save() }
             session?.writeState(to: &json)
         case "shape":

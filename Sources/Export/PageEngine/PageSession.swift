@@ -7,6 +7,8 @@ final class PageSession {
     private var linear: LinearApp?
     /// The lines of linear mode that the page has not got yet.
     private var lines: [String] = []
+    /// The pasted lines that have not run, because the first of them has failed.
+    private var unread = ""
     private var lastTurn: Microseconds = PageSession.now()
 
     /// Milliseconds between the updates of linear mode while it plays.
@@ -44,8 +46,11 @@ final class PageSession {
         lines += linear?.elapse(microseconds: Int(clamping: elapsed)) ?? []
     }
 
-    func answer(_ line: String) {
-        lines += linear?.answer(line) ?? []
+    /// - Parameter typed: what the line said before the last paste into it.
+    func answer(_ text: String, after typed: String) {
+        guard let answer = linear?.answer(pasted: text, after: typed) else { return }
+        lines += answer.output
+        unread = answer.unread
         lastTurn = Self.now()
     }
 
@@ -79,6 +84,8 @@ final class PageSession {
         if let text = terminal.copied.take() { json.field("copied", text) }
         if linear != nil { json.array("lines", of: lines) { $0.value($1) } }
         lines = []
+        if !unread.isEmpty { json.field("unread", unread) }
+        unread = ""
         json.object("clusters") { json in
             for (index, text) in terminal.clusters { json.field("\(index)", text) }
         }

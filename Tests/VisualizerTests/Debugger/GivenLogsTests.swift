@@ -116,6 +116,22 @@ struct GivenLogsTests {
         #expect(model.input.page != nil)
     }
 
+    @Test("a pasted table keeps its rows and its empty cells, also in linear mode")
+    func pastedTable() {
+        let table = "\t1\t2\nS1\t1\t1\nS2\t1\t\nS3\t\t"
+        var model: Model = modelAfter(keys: "")
+        model.handle(.paste("logs\n" + table))
+        model.handle(.enter)
+        var app = LinearApp(model: modelAfter(keys: ""))
+        #expect(app.answer(pasted: "logs " + table, after: "logs ").unread.isEmpty)
+        for world in [model.world, app.model.world] {
+            #expect(world.states.map(\.lastIndex) == [2, 1, 0])
+        }
+        model.handle(.paste("logs S1\t1\t\t2\nS2\t1"))
+        model.handle(.enter)
+        #expect(model.input.notice?.text.contains("S1: 1 1 4 | S2: 1 1") == true)
+    }
+
     @Test("pasted lines are logs, with their own labels")
     func pasted() {
         var model: Model = modelAfter(keys: ":logs S1: 1 | S2: 1 | S3: 1\n:logs ")

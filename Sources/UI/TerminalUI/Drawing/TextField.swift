@@ -93,9 +93,9 @@ package struct PromptLine: View, Hashable, Sendable {
 
     /// The visible part of the text: its start, or the part that scrolling to the cursor reveals.
     private func visible(columns: Int, glyphs: Glyphs) -> (text: String, cursorColumn: Int) {
-        // A paste may have several lines.
+        // A paste may have several lines, and tabs.
         func shown(_ text: some Sequence<Character>) -> [Character] {
-            text.map { $0 == "\n" ? glyphs.lineEnd : $0 }
+            text.map { $0 == "\n" ? glyphs.lineEnd : $0 }.map { $0 == "\t" ? " " : $0 }
         }
         var before = shown(field.textBeforeCursor)[...]
         var column = TextMetrics.width(String(before), glyphs: glyphs)

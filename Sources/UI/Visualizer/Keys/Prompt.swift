@@ -53,7 +53,16 @@ package struct Prompt: Mode, Hashable, Sendable {
     var mayBeCaption: Bool {
         guard kind == .command else { return kind == .mark }
         return ["say ", "ask ", "mark "].contains {
-            $0.hasPrefix(field.text) || field.text.hasPrefix($0)
+            $0.hasPrefix(field.text) || field.text.withPlainSpaces.hasPrefix($0)
+        }
+    }
+
+    /// The line to act on. Free text stays as it was typed.
+    var enteredText: String {
+        switch kind {
+        case .command, .propose, .filter: field.text.withPlainSpacesBetweenWords
+        case .edit(let entry) where entry?.narrated == nil: field.text.withPlainSpacesBetweenWords
+        case .edit, .search, .node, .partition, .mark, .goToMark, .rename: field.text
         }
     }
 
@@ -172,14 +181,29 @@ package struct Prompt: Mode, Hashable, Sendable {
 
     /// Whether the user has begun a caption, which pasted lines then continue.
     var isInCaption: Bool {
-        let line: Substring = field.text.drop { $0 == ":" || $0 == " " }
-        return kind == .command && !line.contains("\n")
-            && ["say", "ask"].contains(line.prefix { $0 != " " })
+        let line: String = field.text
+        return kind == .command && !line.contains("\n" as Character)
+            && ["say", "ask"].contains(line.commandWord)
+    }
+
+    /// The commands in pasted lines. Each has a line, but `logs` takes all that follow it, up to
+    /// one that begins like `:run`.
+    static func commands(in text: String) -> [String] {
+        var commands: [String] = []
+        for line in text.split(separator: "\n" as Character) {
+            let opensPrompt: Bool = line.first == ":" && line.dropFirst().first?.isLetter == true
+            if commands.last?.commandWord == "logs", !opensPrompt {
+                commands[commands.count - 1] += "\n" + String(line)
+            } else {
+                commands.append(String(line))
+            }
+        }
+        return commands
     }
 
     /// Whether a line starts like a command, a query or a comment.
     static func looksLikeCommand(_ line: Substring) -> Bool {
-        let word = String(line.prefix { $0 != " " })
+        let word = String(line.prefix { !$0.isWhitespace })
         return "@#".contains(line.first ?? " ") || Grammar.row(named: word) != nil
             || PromptQuery.screenQuery(named: word) != nil
     }
@@ -207,6 +231,8 @@ extension [String] {
 extension String {
     /// The rest of a line after its first `count` words.
     func after(words count: Int) -> Substring {
-        (0..<count).reduce(self[...]) { rest, _ in rest.drop { $0 == " " }.drop { $0 != " " } }
+        (0..<count).reduce(self[...]) { rest, _ in
+            rest.drop { $0.isWhitespace }.drop { !$0.isWhitespace }
+        }
     }
 }

@@ -16,7 +16,7 @@ enum TypedLine {
 
     /// - Parameter text: without leading colons.
     init(_ text: String, in model: Model) {
-        let words: [String] = text.split(separator: " ").map(String.init)
+        let words: [String] = text.split { $0.isWhitespace }.map(String.init)
         guard let word = words.first else {
             self = .blank
             return

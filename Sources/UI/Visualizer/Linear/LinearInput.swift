@@ -18,7 +18,7 @@ enum LinearInput {
             return .action(action)
         }
         if text.hasPrefix(":") { return .command(String(text.dropFirst()).trimmed) }
-        let words = text.split(separator: " ").map(String.init)
+        let words = text.split { $0.isWhitespace }.map(String.init)
         guard let first = words.first?.lowercased() else { return .unknown(nearest: nil) }
         let rest = Array(words.dropFirst())
         let spaced = words.joined(separator: " ").lowercased()

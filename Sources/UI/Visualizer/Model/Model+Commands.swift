@@ -8,14 +8,14 @@ import TerminalUI
 extension Model {
     /// Acts on what the user has entered at a prompt.
     mutating func accept(_ prompt: Prompt) {
-        let text = prompt.field.text
+        let text = prompt.enteredText
         switch prompt.kind {
         case .command:
             // Typed logs have names of their own, and a line break between two of them.
-            let isLogs: Bool = text.drop { $0 == ":" }.prefix { !$0.isWhitespace } == "logs"
+            let isLogs: Bool = Prompt.commands(in: text).contains { $0.commandWord == "logs" }
             let isMistyped: Bool =
                 isLogs
-                ? acceptCommand(text.split { $0.isNewline }.joined(separator: "; "))
+                ? acceptLines(text)
                 : acceptLines(withBareNames(l10n.withNodeIDs(text)))
             if prompt.keepsTypo, isMistyped, input.prompt == nil {
                 var kept: Prompt = prompt
@@ -78,11 +78,12 @@ extension Model {
     /// - Returns: whether a line was mistyped.
     @discardableResult
     mutating func acceptLines(_ text: String) -> Bool {
-        var rest = text.split(separator: "\n").map(String.init)[...]
+        let lines: [String] = Prompt.commands(in: text)
+        var rest = lines[...]
         while let line = rest.first {
             let isMistyped: Bool = acceptCommand(line)
             guard !input.hasError else {
-                if text.containsSubstring("\n") {
+                if lines.count > 1 {
                     open(Prompt(.command, text: rest.joined(separator: "\n")))
                 }
                 return isMistyped
