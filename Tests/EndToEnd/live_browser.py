@@ -124,6 +124,14 @@ class LiveBrowser(Browser):
         self.press("Enter")
         self.until_running()
 
+    def paste(self, text: str) -> None:
+        self.run(f"""(() => {{
+          const clipboardData = new DataTransfer();
+          clipboardData.setData('text/plain', {json.dumps(text)});
+          const event = new ClipboardEvent('paste', {{ clipboardData, bubbles: true }});
+          document.activeElement.dispatchEvent(event);
+        }})()""")
+
     def download(self, folder: Path) -> Path:
         self.call("Browser.setDownloadBehavior", behavior="allow", downloadPath=str(folder))
         self.click("#download")

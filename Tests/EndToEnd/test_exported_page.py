@@ -336,6 +336,14 @@ def test_links_open_marks_and_steps(page):
     assert page.run(POSITION) == 1
 
 
+def test_links_survive_the_punctuation_after_them(page):
+    page.visit(PLAYER)
+    for name in ("#mark=healed", "#step=22"):
+        endings = ["", ").", "%29", "。看这里", "%EF%BC%8C", "%"]
+        stops = {page.run(f"stopOfAddress('{name}{ending}')") for ending in endings}
+        assert len(stops) == 1 and None not in stops
+
+
 def test_every_position_has_its_own_link(page):
     page.visit(PLAYER)
     assert page.run("names.length === new Set(names).size")

@@ -300,7 +300,21 @@ def test_bad_link_or_file_is_refused_and_the_session_goes_on(playground, folder)
     playground.until_text("#notice", "4 MiB")
     playground.drop(write(folder / "binary.raft", "\0\1\2"))
     playground.until_text("#notice", "can't be opened")
+    playground.drop(write(folder / "gbk.raft", f'{STORY}say "领导者"\n'.encode("gbk")))
+    playground.until_text("#notice", "save it as UTF-8")
+    for lines in (200, 2_000_000):
+        playground.run("showNotice()")
+        playground.drop(write(folder / f"{lines}.html", "<p>\n" * lines))
+        playground.until_text("#notice", "is not a recording")
+        assert len(playground.text("#notice")) < 200
     assert playground.open_session() == before
+
+
+def test_link_survives_the_punctuation_after_it(playground):
+    for number, ending in enumerate([").", "_", "%29%2C", "）。你看"]):
+        link = link_with(f'end\n\n{STORY}mark "link {number}"\n')
+        playground.run(f"location.hash = {json.dumps(link + ending)}")
+        playground.until(f"{SCREEN}.session.recording.includes('link {number}')", seconds=PATIENCE)
 
 
 def test_damaged_link_leaves_a_new_cluster_and_says_why(page, host):
@@ -356,13 +370,38 @@ def test_input_method_and_paste_reach_the_prompt(playground):
     playground.press(*":say ")
     playground.call("Input.imeSetComposition", text="xuanju", selectionStart=6, selectionEnd=6)
     playground.call("Input.insertText", text="选举")
-    playground.run("""(() => {
-        const clipboardData = new DataTransfer();
-        clipboardData.setData('text/plain', ' pasted');
-        $('typing').dispatchEvent(new ClipboardEvent('paste', { clipboardData, bubbles: true }));
-    })()""")
+    playground.paste(" pasted")
     playground.press("Enter")
     assert 'say "选举 pasted"' in playground.open_session()["recording"]
+
+
+@pytest.mark.parametrize("is_linear", [False, True], ids=["screen", "linear"])
+@pytest.mark.parametrize("name", ["playground", "story"])
+def test_pasted_lines_mean_the_same_in_every_mode(page, pages, name, is_linear):
+    def recording_after(typed, pasted):
+        page.press(*typed)
+        page.paste(pasted)
+        page.press("Enter")
+        return page.open_session()["recording"]
+
+    page.open(f"file://{pages}/{name}.html")
+    if name == "story":
+        page.take_over()
+    page.until_running()
+    if is_linear:
+        page.click("#to-linear")
+        page.until_text("#lines", "linear mode")
+    page.run("document.activeElement.blur()")
+    recording = recording_after("", "crash\u00a0n1\r\n# why\r\n\r\nsay first\r\ncrash n2\r\n")
+    assert all(line in recording for line in ("crash n1", 'say "first"', "crash n2"))
+    assert 'say "They all crash soon."' in recording_after(":say ", "They all\ncrash soon.\n")
+    table = "| | 1 | 2 |\n|---|---|---|\n| A | 1 | 1 |\n| B | 1 | |\n| C | 1 | |\n"
+    assert "names=A,B,C" in recording_after(":logs ", table)
+    recording = recording_after("", "isolate n1\ncrsh n2\nisolate n3")
+    assert "isolate n1" in recording.split('mark "logs"')[1]
+    assert "isolate n3" not in recording.split('mark "logs"')[1]
+    if is_linear:
+        assert page.run("$('line').value") == "crsh n2\nisolate n3"
 
 
 def test_linear_mode_continues_the_session_as_text(playground):

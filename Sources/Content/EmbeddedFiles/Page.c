@@ -44,6 +44,8 @@ const struct EmbeddedFile embedded_page[] = {
 #include "File.h"
 #define PATH "../../Export/Page/Screen/canvas.js"
 #include "File.h"
+#define PATH "../../Export/Page/Screen/clipboard.js"
+#include "File.h"
 #define PATH "../../Export/Page/Screen/entry.js"
 #include "File.h"
 #define PATH "../../Export/Page/Screen/glyphs.js"

@@ -32,6 +32,19 @@ function element(name, attributes = {}, ...children) {
 }
 
 /**
+ * The ways to read a part of an address, the longest first. A chat program may have taken the
+ * punctuation after a link for a part of it, and in Chinese also the words that follow.
+ * @param {string} part
+ * @returns {string[]} Decoded.
+ */
+function readingsOf(part) {
+  // Unlike `decodeURIComponent`, this accepts a stray percent sign.
+  const text = new URLSearchParams(`part=${part.replace(/[+&]/g, encodeURIComponent)}`).get('part') ?? '';
+  const cuts = [...text.matchAll(/[\p{P}\p{S}\s]/gu)].map(({ index }) => text.slice(0, index));
+  return [text, ...cuts.reverse().filter(Boolean)];
+}
+
+/**
  * @param {string} hash
  * @param {'replaceState' | 'pushState'} [change] `pushState` lets the Back button return.
  */

@@ -257,17 +257,15 @@ const firstBranch = otherBranch < 0 ? data.stops : data.stops.slice(0, otherBran
 function stopOfAddress(address = window.location.hash) {
   const parts = /^#(mark|step)=(.*)$/.exec(address);
   if (!parts) return null;
-  let name = parts[2];
-  try { name = decodeURIComponent(name); } catch { return null; }
+  const readings = readingsOf(parts[2]);
   if (parts[1] === 'mark') {
-    const mark = marks.find((other) => other.text === name);
+    const mark = readings.map((name) => marks.find((other) => other.text === name)).find(Boolean);
     return mark ? mark.stop : null;
   }
-  const exact = names.indexOf(name);
-  if (exact >= 0) return exact;
-  const wanted = Number(name);
-  return Number.isFinite(wanted) && wanted >= 0
-    ? Math.max(0, lastAtMost(firstBranch, wanted, ([step]) => step)) : null;
+  const exact = readings.find((name) => names.includes(name));
+  if (exact !== undefined) return names.indexOf(exact);
+  const wanted = readings.map(Number).find((step) => Number.isFinite(step) && step >= 0);
+  return wanted === undefined ? null : Math.max(0, lastAtMost(firstBranch, wanted, ([step]) => step));
 }
 
 function followAddress() {

@@ -76,7 +76,7 @@ package enum ScreenPage {
         [
             "program.js", "glyphs.js", "canvas.js", "keyboard.js", "pointer.js", "storage.js",
             "sessions.js", "sharing.js", "terminal.js", "linear.js", "screen.js", "toolbar.js",
-            "entry.js",
+            "clipboard.js", "entry.js",
         ].map { HTMLPage.file("Screen/\($0)") }.joined(separator: "\n")
     }
 

@@ -27,9 +27,17 @@ function openingOfStory({ run, lesson, start, lines, stops }, stop) {
   return { kind: 'script', text: [start, ...past, ''].join('\n'), moment, digest, origin };
 }
 
-const addressParts = () => window.location.hash.slice(1).split('&').filter(Boolean);
+const addressParts = () => window.location.hash.slice(1).split('&').filter(Boolean)
+  .map((part) => (readingsOf(part).includes('screen') ? 'screen' : part));
 
-const linkedRun = () => addressParts().find((part) => part.startsWith('run='))?.slice('run='.length);
+/**
+ * The packed run, without what a chat program has left after it. A run can contain `-` and `_`, but
+ * not end in them, because gzip's last byte is zero for a text below 16 MiB.
+ */
+function linkedRun() {
+  const part = addressParts().find((other) => other.startsWith('run='));
+  return part?.slice('run='.length).split(/[^\w-]/, 1)[0].replace(/(?<![-_])[-_]+$/, '');
+}
 
 /** The fragment of the address without what concerns the screen. */
 const articleParts = () => addressParts().filter((part) => part !== 'screen' && !part.startsWith('run='));

@@ -1,4 +1,4 @@
-// Turns typing into requests: keys, input methods, pastes, and the buttons that a phone has for keys.
+// Turns typing into requests: keys, input methods, and the buttons that a phone has for keys.
 // Text arrives in an invisible field at the cursor, since only a field has an input method.
 
 /** @type {Record<string, string>} */
@@ -14,8 +14,6 @@ const CONTROL_LETTERS = /^[abdefhkpuz]$/;
 const ALT_LETTERS = /^[bdf]$/;
 // The code of a key that an input method has taken.
 const COMPOSING_KEY_CODE = 229;
-// Characters. The program's prompt holds a line, and a whole script opens as a file.
-const LONGEST_PASTE = 100_000;
 
 const hasTouchScreen = () => window.matchMedia('(pointer: coarse)').matches;
 
@@ -43,10 +41,6 @@ class ScreenKeyboard {
     this.field = /** @type {HTMLInputElement} */ ($('typing'));
     this.isTyping = false;
     $('terminal').addEventListener('keydown', (event) => this.onKey(event));
-    $('terminal').addEventListener('paste', (event) => {
-      event.preventDefault();
-      this.paste(event.clipboardData?.getData('text/plain') ?? '');
-    });
     this.field.addEventListener('input', (event) => {
       if (!(/** @type {InputEvent} */ (event).isComposing)) this.sendText();
     });
@@ -57,7 +51,6 @@ class ScreenKeyboard {
       if (button.value) button.addEventListener('click', () => this.press(button));
     }
     $('to-keyboard').addEventListener('click', () => (this.hasKeyboard ? $('terminal') : this.field).focus());
-    $('paste').addEventListener('click', () => this.pasteClipboard());
   }
 
   get hasKeyboard() { return document.activeElement === this.field; }
@@ -86,21 +79,6 @@ class ScreenKeyboard {
     if (!name || event.isComposing || event.keyCode === COMPOSING_KEY_CODE) return;
     event.preventDefault();
     this.send('key', name);
-  }
-
-  /** A phone has no shortcut for pasting, and the field is too small to press. */
-  async pasteClipboard() {
-    try {
-      this.paste(await navigator.clipboard.readText());
-    } catch {
-      showNotice(say('noClipboard'));
-    }
-  }
-
-  /** @param {string} text */
-  paste(text) {
-    if (text.length > LONGEST_PASTE) showNotice(say('longPaste'));
-    else this.send('paste', text.replace(/\r\n?/g, '\n'));
   }
 
   sendText() {

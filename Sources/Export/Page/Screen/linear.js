@@ -1,24 +1,50 @@
 // Linear mode as ordinary text, which a screen reader can read: a line in, lines out.
 
 const KEPT_LINES = 2000;
+const MOST_FIELD_ROWS = 8;
 
 class LinearView {
   /**
-   * @param {(line: string) => void} onLine
+   * @param {(text: string, beforePaste: string) => void} onLine
    * @param {() => void} onEscape
    */
   constructor(onLine, onEscape) {
     this.isChosen = readStored('localStorage', LINEAR_KEY) === true;
-    this.field = /** @type {HTMLInputElement} */ ($('line'));
-    this.field.addEventListener('keydown', ({ key, isComposing }) => {
-      if (isComposing) return;
-      if (key === 'Escape') onEscape();
-      if (key !== 'Enter') return;
-      this.append([`> ${this.field.value}`]);
-      onLine(this.field.value);
-      this.field.value = '';
+    // An `input` element would lose the line breaks of a paste.
+    this.field = /** @type {HTMLTextAreaElement} */ ($('line'));
+    // Lines that are pasted after `say` continue the caption. Otherwise each is a command.
+    this.beforePaste = '';
+    this.field.addEventListener('input', () => this.fit());
+    this.field.addEventListener('keydown', (event) => {
+      if (event.isComposing) return;
+      if (event.key === 'Escape') onEscape();
+      if (event.key !== 'Enter') return;
+      event.preventDefault();
+      this.append(this.field.value.split('\n').map((line) => `> ${line}`));
+      onLine(this.field.value, this.beforePaste);
+      this.field.value = this.beforePaste = '';
+      this.fit();
     });
   }
+
+  /**
+   * Puts text at the cursor. As on the screen, nothing runs until the reader presses enter.
+   * @param {string} text
+   */
+  paste(text) {
+    const { value, selectionStart, selectionEnd } = this.field;
+    this.beforePaste = value.slice(0, selectionStart);
+    this.field.setRangeText(text.replace(/\n+$/, ''), selectionStart, selectionEnd, 'end');
+    this.fit();
+  }
+
+  /** @param {string} lines They come back to be corrected. */
+  offer(lines) {
+    this.field.value = [lines, this.field.value].filter(Boolean).join('\n');
+    this.fit();
+  }
+
+  fit() { this.field.rows = Math.min(this.field.value.split('\n').length, MOST_FIELD_ROWS); }
 
   toggle() {
     this.isChosen = !this.isChosen;

@@ -14,6 +14,7 @@
  * @property {string} [digest]
  * @property {string} [copied]
  * @property {string[]} [lines]
+ * @property {string} [unread] The pasted lines that linear mode has not run, because the first has failed.
  * @property {Frame['clusters']} [clusters] Those of the last frame.
  * @property {boolean} [hasWork]
  * @property {boolean} [hasGoals]

@@ -25,7 +25,8 @@ class LiveScreen {
     this.display = new ScreenCanvas(/** @type {HTMLCanvasElement} */ ($('cells')));
     this.keyboard = new ScreenKeyboard((...request) => this.input(request));
     this.pointer = new ScreenPointer(this.display, (...request) => this.input(request));
-    this.linear = new LinearView((line) => this.answer(line), () => this.input(['key', 'esc']));
+    this.linear = new LinearView((...line) => this.answer(...line), () => this.input(['key', 'esc']));
+    this.clipboard = new ScreenClipboard((text) => this.paste(text));
     // A click must not take the focus from the field.
     $('terminal').addEventListener('mousedown', (event) => event.preventDefault());
     $('terminal').addEventListener('click', () => this.focus());
@@ -157,17 +158,25 @@ class LiveScreen {
     }
   }
 
-  /** @param {string} line */
-  answer(line) {
+  /** @param {string} text */
+  paste(text) {
+    this.focus();
+    if (this.linear.isChosen) this.linear.paste(text);
+    else this.input(['paste', text]);
+  }
+
+  /** @type {(text: string, beforePaste: string) => void} */
+  answer(text, beforePaste) {
     this.hasStoppedSinceInput = false;
-    this.loop?.turn(['line', line]);
+    this.loop?.turn(['line', text, beforePaste]);
   }
 
   /** @param {ProgramState} state */
-  show({ isTyping = false, isPlaying, isSolved = false, copied, lines = [], clusters, hasQuit }) {
+  show({ isTyping = false, isPlaying, isSolved = false, copied, lines = [], unread, clusters, hasQuit }) {
     this.display.addClusters(clusters);
     this.keyboard.follow(isTyping, this.display.cursorPlace);
     this.linear.append(lines);
+    if (unread) this.linear.offer(unread);
     $('screen').classList.toggle('playing', Boolean(isPlaying));
     $('screen').classList.toggle('solved', isSolved);
     if (copied) copyText(Promise.resolve(copied));

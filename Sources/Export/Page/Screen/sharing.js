@@ -1,6 +1,8 @@
 // A recording as a link or as a file. What arrives either way may be damaged, huge or hostile.
 
 const LARGEST_RECORDING = 4 * 1024 * 1024;
+// What a browser may call a recording. It knows a web page or a video by another type.
+const RECORDING_TYPES = ['', 'text/plain', 'application/octet-stream'];
 // Characters. Browsers take more, but mail and chat programs may cut such a link.
 const LONGEST_LINK = 8000;
 // The program refuses a run from outside that takes more.
@@ -55,9 +57,17 @@ async function openingOfFile(file) {
 }
 
 /** @param {Blob} blob */
-function textOfRecording(blob) {
-  if (blob.size > LARGEST_RECORDING) throw new Refusal(say('tooLarge', { limit: LARGEST_RECORDING >> 20 }));
-  return blob.text().catch(() => { throw new Refusal(say('unreadable')); });
+async function textOfRecording(blob) {
+  if (blob.size > LARGEST_RECORDING) {
+    const isOfAnotherKind = !RECORDING_TYPES.includes(blob.type);
+    throw new Refusal(isOfAnotherKind ? say('notRecording') : say('tooLarge', { limit: LARGEST_RECORDING >> 20 }));
+  }
+  const bytes = await blob.arrayBuffer().catch(() => { throw new Refusal(say('unreadable')); });
+  try {
+    return new TextDecoder('utf-8', { fatal: true }).decode(bytes);
+  } catch {
+    throw new Refusal(say('notUTF8'));
+  }
 }
 
 /**
