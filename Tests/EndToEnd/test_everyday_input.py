@@ -9,7 +9,7 @@ import subprocess
 from pathlib import Path
 
 import pytest
-from support import ROOT, recordings, require, write
+from support import ROOT, PtyProcess, recordings, require, write
 
 # Text that identifies the program's messages.
 RUN_SUMMARY = "steps"
@@ -300,3 +300,14 @@ def test_an_unreadable_encoding_is_named(program, folder, subcommand, content, c
 def test_an_unreadable_configuration_is_reported_with_its_cause(program, folder):
     result = program.run("--linear", "--config", folder)
     assert result.code == 2 and "cannot be read: Is a directory" in result.stderr
+
+
+@pytest.mark.parametrize("last_newline", ["\n", ""])
+def test_linear_mode_on_a_terminal_reads_pasted_logs_as_a_whole(program, folder, last_newline):
+    with PtyProcess([program, "--linear", "--no-record"], folder) as terminal:
+        terminal.until(b"Now:")
+        terminal.send("logs S1: 1 2\nS2: 1 2\nS3: 1\nS4: 1\nS5: 1 3" + last_newline)
+        terminal.read(quiet=0.5)
+        terminal.send("nodes\n" if last_newline else "\nnodes\n")
+        terminal.until(b"Node S5")
+        assert b"Error" not in terminal.output

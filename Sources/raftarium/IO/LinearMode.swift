@@ -46,15 +46,28 @@ struct LinearLoop {
                 emit(app.endInput())
                 break
             }
-            let line = String(decoding: bytes, as: UTF8.self)
+            let line: String = withPastedLogs(String(decoding: bytes, as: UTF8.self))
             if !isLive { printOut("> \(line)") }
             // On a terminal, ctrl-c stops the line that is running, and not the program.
-            let answer = Interruption.catching(isLive ? [SIGINT] : []) { app.answer(line) }
+            let answer = Interruption.catching(isLive ? [SIGINT] : []) {
+                app.answer(pasted: line, after: "").output
+            }
             if app.isOver, postponesQuit() { continue }
             emit(answer)
             export()
             if app.takeSuspension(), isLive { CursesTerminal.stopJob() }
         }
+    }
+
+    /// Adds the lines that were pasted along with `logs`. Its first row alone would get a verdict.
+    private mutating func withPastedLogs(_ line: String) -> String {
+        let command: Substring = line.drop { $0 == ":" || $0.isWhitespace }
+        guard isLive, command.prefix(while: { !$0.isWhitespace }) == "logs" else { return line }
+        var text: String = line
+        while input.hasUnread || TerminalPaste.continues, let next = input.next() {
+            text += "\n" + String(decoding: next, as: UTF8.self)
+        }
+        return text
     }
 
     /// Runs the export that the last line has asked for, if any.

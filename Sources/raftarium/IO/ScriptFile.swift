@@ -65,6 +65,9 @@ struct InputLines {
     private var chunk = [UInt8](repeating: 0, count: 1 << 16)
     private var unread = 0..<0
 
+    /// Whether more has been read already than `next` has returned.
+    var hasUnread: Bool { !unread.isEmpty }
+
     /// The next line without its newline; nil after the last line.
     mutating func next() -> [UInt8]? {
         var line: [UInt8] = []
