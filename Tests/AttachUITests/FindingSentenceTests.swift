@@ -66,7 +66,9 @@ struct FindingSentenceTests {
     @Test("the verdict of a replay has its own paragraph")
     func replayVerdict() {
         var report = emptyReport(on: ToyRaft())
-        report.idleCommands = ["A note."]
+        var replay = AttachReport.Replay(branch: nil)
+        replay.idleCommands = ["A note."]
+        report.replays = [replay]
         let formatter = AttachReportFormatter(report, l10n: Localizer(), columns: 80)
         #expect(formatter.conclusion == "A note.\n\nThe replay found no failure.")
     }

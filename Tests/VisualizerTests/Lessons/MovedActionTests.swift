@@ -44,7 +44,9 @@ struct MovedActionTests {
         #expect(try beforeCrash(model).steps == original.steps)
         #expect(model.input.notice?.text.contains(/moved after ".*commit/) == true)
         #expect(model.history.journal.count == 2)
-        try model.expectReplay()
+        model.runner.noteProgress(now: true)
+        let recorded = try Walkthrough(script: model.takeRecord().map { $0 + "\n" }.joined())
+        #expect(recorded.runner.history?.journal == model.history.journal)
     }
 
     @Test("an action doesn't overtake another, and a caption doesn't move")

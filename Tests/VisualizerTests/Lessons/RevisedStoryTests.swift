@@ -147,6 +147,15 @@ struct RevisedStoryTests {
         #expect(unchecked(model) == ["Who wins?", "Elected"])
     }
 
+    @Test("a caption about one node's term is labeled if that node is in another")
+    func ownTerm() throws {
+        var model: Model = modelAfter(
+            "run 1ms\nsay Calm\nrun 1ms\ncrash n3\nrun 1s", nodes: 3, seed: 7, isRecorded: true)
+        press(":say n3 is still in term 0\n", on: &model)
+        try insert("campaign n3", after: "Calm", in: &model)
+        #expect(unchecked(model) == ["n3 is still in term 0"])
+    }
+
     @Test("editing an action keeps a value that looks like a node")
     func valueLikeNode() throws {
         var model: Model = modelAfter("cluster nodes=3 names=S1..S3\nrun until leader")

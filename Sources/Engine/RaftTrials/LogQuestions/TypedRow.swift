@@ -95,8 +95,13 @@ struct TypedRow {
         return terms
     }
 
-    /// Read as terms, pairs such as `(1, 1) (2, 1)` would be another log.
+    /// Read as terms, pairs such as `(1, 1) (2, 1)` or `1(1) 2(1)` would be another log.
     private var hasPairs: Bool {
+        let pieces: [Substring] = text.split { $0 == "(" }
+        let hasNumberedEntry: Bool = zip(pieces, pieces.dropFirst()).contains { before, after in
+            before.last?.isNumber == true && after.first?.isNumber == true
+        }
+        if hasNumberedEntry { return true }
         let groups: [Substring] = text.split { ")]".contains($0) }
         let insides: [Substring] = groups.map { group in group.drop { !"([".contains($0) } }
         return insides.count { Self.entryCount(in: $0) == 2 } > 1

@@ -37,7 +37,11 @@ struct TypedTable {
         var logs: [TypedRow] = rows.filter { !Self.namesIndexes($0) }
         let hasLabels: Bool = logs.contains { $0.hasLabel }
         if hasLabels { logs.removeAll { Self.isSpacer($0) } }
-        if logs.count > 1, isHeader(logs[0], above: Array(logs.dropFirst())) { logs.removeFirst() }
+        if logs.count > 1, isHeader(logs[0], above: Array(logs.dropFirst())) {
+            logs.removeFirst()
+        } else if logs.count > 1, mayBeHeader(logs[0], above: Array(logs.dropFirst())) {
+            throw .unclear(logs[0].text)
+        }
         logs = Self.withoutUnnamedIndexes(logs)
         if let doubtful = Self.stranger(among: logs) ?? Self.possibleNumbering(among: logs) {
             throw .unclear(doubtful.text)
@@ -76,19 +80,28 @@ struct TypedTable {
         return isCorner && headsLabels && (rest.isEmpty || Self.countsUp(rest))
     }
 
+    /// Whether Markdown's header is like `| Member | 1 | 2 | 3 |` above `Ada` and `Bob`.
+    private func mayBeHeader(_ row: TypedRow, above others: [TypedRow]) -> Bool {
+        guard hasMarkdownHeader, row.text == rows[0].text, !Self.isRole(row) else { return false }
+        let hasOwnKind: Bool = others.allSatisfy { Self.kind(of: $0) != Self.kind(of: row) }
+        return hasOwnKind && Self.countsUp(row.words)
+    }
+
     /// Whether a row is a table's empty row, or a short rule such as `|-|-|`.
     private static func isSpacer(_ row: TypedRow) -> Bool {
         row.text != "-" && row.text.allSatisfy { "-:,| ".contains($0) }
     }
 
-    /// Above or below labeled logs, a row without a label that counts up is their indexes. One
-    /// below has to number all columns, or else it might be the rest of the last log.
+    /// Above or below labeled logs, a row without a label that counts up is their indexes. It has
+    /// to number all columns, or else it might be a log, or the rest of one.
     private static func withoutUnnamedIndexes(_ all: [TypedRow]) -> [TypedRow] {
         let logs: [TypedRow] = all.filter { $0.hasLabel }
         guard logs.contains(where: { !isRole($0) }) else { return all }
         let longest: Int = logs.map { $0.words.count }.max() ?? 0
         var rows: [TypedRow] = all
-        if let first = rows.first, !first.hasLabel, countsUp(first.words) { rows.removeFirst() }
+        if let first = rows.first, !first.hasLabel, first.words.count >= longest {
+            if countsUp(first.words) { rows.removeFirst() }
+        }
         guard let last = rows.last, !last.hasLabel, logs.count > 1 else { return rows }
         let numbersColumns: Bool =
             countsUp(last.words) && last.words[0] == "1" && last.words.count >= longest

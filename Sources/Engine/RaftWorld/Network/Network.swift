@@ -91,6 +91,9 @@ public struct Network: Sendable {
     /// The slots of vote requests and their responses, by ascending term. They are looked up at
     /// every step while an election is open.
     private var voteSlots: [Int] = []
+    /// Whether the user has copied a message. A copy keeps its original's time of sending, so only
+    /// then can a link's messages be out of that order.
+    var hasCopyByHand = false
     /// How many message numbers have been assigned so far.
     public private(set) var sentCount = 0
     /// How many messages of each kind were sent; duplicates and snapshot chunks do not count.
@@ -285,6 +288,19 @@ public struct Network: Sendable {
     func slots(from: NodeID, to: NodeID) -> [Int] {
         guard let first = queues.first(on: LinkQueues.Route(from: from, to: to)) else { return [] }
         return Array(sequence(first: first) { queues.slot(after: $0) })
+    }
+
+    /// The slots of the other copies of a message.
+    func slots(ofTwinsOf flight: Flight) -> [Int] {
+        let route = LinkQueues.Route(from: flight.message.from, to: flight.message.to)
+        var twins: [Int] = []
+        var next: Int? = queues.first(on: route)
+        while let slot = next, let other = slots[slot] {
+            guard hasCopyByHand || other.sentAt <= flight.sentAt else { break }
+            if other.isTwin(of: flight) { twins.append(slot) }
+            next = queues.slot(after: slot)
+        }
+        return twins
     }
 
     /// The slots of all messages, in the order they were sent.

@@ -132,6 +132,7 @@ extension Simulation {
             stamp: flight.stamp, event: eventCount, sentAt: flight.sentAt,
             arrivesAt: flight.arrivesAt, copyOf: flight.number)
         copy.isRepeat = flight.isRepeat
+        network.hasCopyByHand = true
         noteCopy(of: flight.number, flight.message)
         let slot = network.insert(copy)
         if isTimed {

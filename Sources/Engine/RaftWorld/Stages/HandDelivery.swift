@@ -47,8 +47,7 @@ extension Simulation {
     /// Marks the other copies of a message that has arrived.
     @inline(never)
     mutating func noteArrival(ofTwin flight: Flight) {
-        for slot in network.slots(from: flight.message.from, to: flight.message.to)
-        where network.flight(inSlot: slot)?.isTwin(of: flight) == true {
+        for slot in network.slots(ofTwinsOf: flight) {
             network.update(slot: slot) { $0.isRepeat = true }
         }
     }

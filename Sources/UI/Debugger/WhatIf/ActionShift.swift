@@ -18,18 +18,22 @@ package struct ActionShift: Sendable {
     /// An event that is more than this many of the shortest election timeouts away doesn't count.
     private static let patience = 10
 
-    /// - Parameter move: the action's first move on the current branch.
+    /// - Parameters:
+    ///   - move: the action's first move on the current branch.
+    ///   - target: the events that count.
     /// - Throws: if there is no event to pass.
     package init(
-        ofActionAt move: Int, _ direction: Direction, in history: History, _ commands: CommandRunner
+        ofActionAt move: Int, _ direction: Direction, past target: StepTarget, in history: History,
+        _ commands: CommandRunner
     ) throws(Notice) {
         self.direction = direction
         var without: History = history
         without.forkTrial(afterMove: move - 1)
+        // Both directions list the stops from here, so that they find the same ones.
+        let previous: Int? = history.actionMoves.last { $0 < move }
         switch direction {
         case .earlier:
-            let previous: Int? = history.actionMoves.last { $0 < move }
-            let stops = StopList(of: without, after: previous ?? 0, until: .start).stops
+            let stops = StopList(of: without, after: previous ?? 0, until: .start, to: target).stops
             guard let passed = stops.last else {
                 throw .error(Self.reasonAgainstEarlier(after: previous, in: history, commands.l10n))
             }
@@ -37,8 +41,10 @@ package struct ActionShift: Sendable {
             moves = stops.dropLast().last?.end.moves ?? previous ?? 0
         case .later:
             let ahead: History = Self.running(without, commands.forTrial())
-            guard let passed = StopList(of: ahead, after: move - 1, until: .start).stops.first
-            else { throw .error(commands.l10n.say("whatIf.noLaterEvent")) }
+            let stops = StopList(of: ahead, after: previous ?? 0, until: .start, to: target).stops
+            guard let passed = stops.first(where: { $0.start.moves >= move }) else {
+                throw .error(commands.l10n.say("whatIf.noLaterEvent"))
+            }
             event = passed.event
             moves = passed.end.moves
         }

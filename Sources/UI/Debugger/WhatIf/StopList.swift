@@ -43,10 +43,13 @@ struct StopList: Sendable {
     private static let mostMoves = 100_000
 
     /// Lists the stops of the current branch, and those that a simulation would have after its tip.
-    init(of history: History, after start: Int, until horizon: VirtualTime) {
+    init(
+        of history: History, after start: Int, until horizon: VirtualTime,
+        to target: StepTarget = .stages
+    ) {
         var walk: History = history.unlimited(on: history.current)
         walk.go(toMove: start)
-        var finder = StopFinder(.stages, in: walk.world, after: start)
+        var finder = StopFinder(target, in: walk.world, after: start)
         self.horizon = horizon
         lastMove = start
         lull = finder.lull

@@ -31,12 +31,14 @@ struct CaptionNumbers {
         }
         if words.contains(where: isRenumberedMessage) { return true }
         return Self.numbers(among: words, of: caption).contains { number in
-            number.isTerm ? hasOtherTerm : hasMoved(index: number.value)
+            number.isTerm ? hasChanged(term: number.value) : hasMoved(index: number.value)
         }
     }
 
-    private var hasOtherTerm: Bool {
-        old.states.map(\.term) != new.states.map(\.term) && old.currentTerm != new.currentTerm
+    /// Whether the cluster is in another term now, or a node has left this one.
+    private func hasChanged(term: Term) -> Bool {
+        old.currentTerm != new.currentTerm
+            || zip(old.states, new.states).contains { $0.term == term && $1.term != term }
     }
 
     /// Whether the index stands for another entry now, or a node's marker has left it.

@@ -121,7 +121,9 @@ extension Model {
     mutating func move(_ entry: PastEntry, _ direction: ActionShift.Direction) {
         pause()
         do throws(Notice) {
-            let shift = try ActionShift(ofActionAt: entry.move, direction, in: history, commands)
+            let shift = try ActionShift(
+                ofActionAt: entry.move, direction, past: StepTarget(playback.detail), in: history,
+                commands)
             recording.keep(player.takeRecord(isFinal: false))
             start(try EditedReplay(moving: entry.moves, by: shift, in: runner, commands))
         } catch {
