@@ -84,3 +84,50 @@ def test_a_truncated_archive_is_unfinished(program: Program, folder: Path) -> No
     found = verdict(program, log)
     assert found["verdict"] == "unfinished"
     assert "run.log.gz" in found["unfinished"]
+
+
+@pytest.mark.parametrize("stray", ["", "make: done\n"], ids=["empty", "unrelated"])
+def test_a_stray_file_does_not_keep_servers_apart(
+    program: Program, folder: Path, stray: str
+) -> None:
+    texts = [stray, *TWO_LEADERS.splitlines(keepends=True)]
+    logs = [write(folder / f"s{number}.log", text) for number, text in enumerate(texts)]
+    found = verdict(program, *logs)
+    assert (found["verdict"], found["file"], found["line"]) == ("broken", str(logs[2]), 1)
+
+
+def test_a_file_that_is_left_out_of_the_merge_is_still_checked(
+    program: Program, folder: Path
+) -> None:
+    late = "waiting\n" * 5000 + TWO_LEADERS
+    texts = [late, CLEAN, "2 STAT S2 role=F term=1\n"]
+    logs = [write(folder / f"s{number}.log", text) for number, text in enumerate(texts)]
+    found = verdict(program, *logs)
+    assert (found["file"], found["line"], found["runs"]) == (str(logs[0]), 5002, 2)
+
+
+def test_an_unrecognized_file_leaves_the_verdict_unfinished(program: Program, folder: Path) -> None:
+    known = write(folder / "known.log", election(1, 7))
+    other = write(folder / "other.log", "peer 8 took over\n")
+    found = verdict(program, known, other)
+    assert found["verdict"] == "unfinished" and "other.log" in found["unfinished"]
+    assert "other.log" not in program.run("explain", "--anonymous", known, other).stdout
+    assert verdict(program, known, write(other, "\n"))["verdict"] == "none"
+
+
+def test_what_the_report_does_not_list_is_counted(program: Program, folder: Path) -> None:
+    servers = range(1, 25)
+    falling = "".join(f"{10 - t} STAT S{s} role=F term={t}\n" for t in (5, 4) for s in servers)
+    log = write(folder / "run.log", f"TEST A\n{falling}TEST B\n{CLEAN}TEST C\n{TWO_LEADERS}")
+    first, *later = program.run("explain", "--json", log).stdout.splitlines()
+    assert (json.loads(first)["runs"], json.loads(first)["brokenRuns"]) == (3, 2)
+    assert len(later) == len(servers) - 1
+    text = program.run("explain", log).stdout
+    assert f"There are {len(later) - 5} more" in text and "2 of them violate" in text
+
+
+def test_a_page_has_only_events_and_says_which(program: Program, folder: Path) -> None:
+    states = "".join(f"{n} STAT S1 role=F term={n}\npassword=hunter2\n" for n in range(1, 1601))
+    page = program.output("explain", "--html", "-", write(folder / "run.log", states))
+    assert "hunter2" not in page
+    assert "Showing lines 199 to 3199" in page

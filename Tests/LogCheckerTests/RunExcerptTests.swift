@@ -77,7 +77,7 @@ struct RunExcerptTests {
         let cause = try #require(window.report.cause)
         let place = try #require(window.index(of: cause))
         #expect(window.lines[place].number == 70_002)
-        let part = window.part(before: 10, after: 5)
+        let part = window.publicPart(before: 10, after: 5)
         #expect((15...18).contains(part.lines.count))
         #expect(part.lines[0].observed.text.contains("STAT S0 role=L term=1"))
     }

@@ -89,8 +89,9 @@ struct LogFiles {
             try read(logs, into: &reader)
         } else {
             for indexes in LogFiles.folders(of: logs) {
-                let folder = indexes.map { logs[$0] }
-                let batches = try mustBeReadTogether(folder) ? [folder] : folder.map { [$0] }
+                let folder: [[String]] = indexes.map { (index: Int) -> [String] in logs[index] }
+                let separate: [[[String]]] = folder.map { (log: [String]) -> [[String]] in [log] }
+                let batches: [[[String]]] = try mustBeReadTogether(folder) ? [folder] : separate
                 for batch in batches { try read(batch, into: &reader) }
                 reader.finishFolder(of: LogFiles.names(of: folder))
             }
@@ -109,20 +110,22 @@ struct LogFiles {
 
     /// Reads logs that can be open at once.
     private mutating func read(_ batch: [[String]], into reader: inout LogReader) throws {
-        var open = try batch.map { try OpenLog($0) }
-        let progress = ReadingProgress(of: open.flatMap(\.files))
-        for file in open.flatMap(\.files) { file.progress = progress }
-        for file in open.flatMap(\.files) where file.isPipe { file.whileWaiting = whileWaiting }
+        var open: [OpenLog] = try batch.map { (paths: [String]) -> OpenLog in try OpenLog(paths) }
+        let files: [LogFile] = open.flatMap { (log: OpenLog) -> [LogFile] in log.files }
+        let progress = ReadingProgress(of: files)
+        for file in files { file.progress = progress }
+        for file in files where file.isPipe { file.whileWaiting = whileWaiting }
         // Each run may have a folder of its own.
         if !readTogether(Array(open.indices), of: &open, into: &reader) {
-            let folders = LogFiles.folders(of: batch)
+            let folders: [[Int]] = LogFiles.folders(of: batch)
             for folder in folders {
                 if folders.count > 1, readTogether(folder, of: &open, into: &reader) { continue }
                 for index in folder {
                     reader.read(&open[index].lines, of: logs.count > 1 ? open[index].name : nil)
                 }
                 if folders.count > 1 {
-                    reader.finishFolder(of: LogFiles.names(of: folder.map { batch[$0] }))
+                    let paths: [[String]] = folder.map { (index: Int) -> [String] in batch[index] }
+                    reader.finishFolder(of: LogFiles.names(of: paths))
                 }
             }
         }
@@ -152,13 +155,18 @@ struct LogFiles {
     private mutating func readTogether(
         _ indexes: [Int], of open: inout [OpenLog], into reader: inout LogReader
     ) -> Bool {
-        var lines = indexes.map { open[$0].lines }
-        defer { for (index, lines) in zip(indexes, lines) { open[index].lines = lines } }
-        guard var merger = ServerLogMerger(&lines) else { return false }
+        var lines: [LogLineSplitter] = indexes.map { open[$0].lines }
+        let found = ServerLogMerger(&lines)
+        for (index, lines) in zip(indexes, lines) { open[index].lines = lines }
+        guard var merger = found else { return false }
+        let merged: [Int] = merger.mergedLogs.map { indexes[$0] }
         let first = reader.reports.count
         reader.read(&merger)
-        clusters.append(
-            Cluster(reports: first..<reader.reports.count, logs: indexes.map { open[$0].paths }))
+        let paths: [[String]] = merged.map { open[$0].paths }
+        clusters.append(Cluster(reports: first..<reader.reports.count, logs: paths))
+        for index in indexes where !merged.contains(index) {
+            reader.read(&open[index].lines, of: open[index].name)
+        }
         return true
     }
 }

@@ -74,9 +74,9 @@ extension IncidentLogParser {
         return all
     }
 
-    /// The files in which no line was recognized.
+    /// The files that have text, but in which no line was recognized.
     package var unrecognizedFiles: [String] {
-        files.values.filter { $0.system == nil && !$0.name.isEmpty }.map(\.name).sorted()
+        files.values.filter { $0.system == nil && $0.hasText }.map(\.name).sorted()
     }
 
     /// The lines that hold several records. All but one of those would be missed.

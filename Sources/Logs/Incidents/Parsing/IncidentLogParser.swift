@@ -13,6 +13,8 @@ package final class IncidentLogParser {
     final class File {
         let name: String
         var system: Incident.System?
+        /// Whether it has more than empty lines.
+        var hasText = false
         /// The current writer for each label and group, and for each label, group and member.
         var sources: [Key: LogSource] = [:]
         var records: [TimedLogRecord] = []
@@ -92,6 +94,7 @@ package final class IncidentLogParser {
             files[name] = file
         }
         let line = LogLinePrefix.unpacked(line)
+        if !line.isEmpty { file.hasText = true }
         if line.last == UInt8(ascii: "="), line.starts(with: "==> ".utf8) {
             file.switchLog(
                 to: DisplayNames.stem(of: LogLineBytes(line.dropFirst(4).dropLast(4)).string))

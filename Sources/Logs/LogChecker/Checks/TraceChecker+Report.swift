@@ -40,7 +40,7 @@ extension TraceChecker {
         let sure = sorted.filter { !$0.isDoubtful }
         report.cause = sure.first ?? sorted.first
         report.verdict = sure.isEmpty ? (sorted.isEmpty ? .none : .suspicious) : .broken
-        report.consequences = Array(sure.dropFirst().prefix(20))
+        report.consequences = Array(sure.dropFirst())
         report.note(completeness.exceededLimit)
         if serverCount > ShadowRaft.maxServers, seen.contains(.requests) {
             report.note(ExceededLimit(.serverCount))

@@ -24,6 +24,8 @@ package struct ServerLogMerger {
         }
     }
 
+    /// The indexes of the logs that are merged. The others begin without any server's event.
+    package let mergedLogs: [Int]
     private var sources: [Source]
     private var count = 0
     /// Where the line that was returned last comes from.
@@ -31,12 +33,14 @@ package struct ServerLogMerger {
     /// How many lines are read to find out which server a file belongs to.
     private static let firstLines = 5_000
 
-    /// - Returns: nil if a file covers several servers, two files cover the same one, or a file has
-    ///   no times. The files are then read as separate logs, and no lines are lost.
+    /// - Returns: nil if a file covers several servers, two files cover the same one, a file has
+    ///   no times, or there is only one server. The files are then read as separate logs, and no
+    ///   lines are lost.
     package init?(_ logs: inout [LogLineSplitter]) {
         guard logs.count > 1 else { return nil }
         var names = ServerNames()
         var known: Set<ServerID> = []
+        var merged: [Int] = []
         var clocks = ClockOffsetEstimator(count: logs.count)
         for index in logs.indices {
             var reader = TraceReader()
@@ -51,10 +55,15 @@ package struct ServerLogMerger {
                 own.insert(event.server)
                 clocks.note(event, in: index)
             }
+            if own.isEmpty { continue }
             guard own.count == 1, known.isDisjoint(with: own) else { return nil }
             known.formUnion(own)
+            merged.append(index)
         }
-        sources = zip(logs, clocks.offsets()).map { Source(lines: $0, clockOffset: $1) }
+        guard merged.count > 1 else { return nil }
+        let offsets: [Double] = clocks.offsets()
+        mergedLogs = merged
+        sources = merged.map { [logs] in Source(lines: logs[$0], clockOffset: offsets[$0]) }
         for index in sources.indices { sources[index].advance() }
     }
 
@@ -78,7 +87,7 @@ package struct ServerLogMerger {
         else { return nil }
         sources[index].advance()
         count += 1
-        origin = (index, line.number)
+        origin = (mergedLogs[index], line.number)
         return LogLineSplitter.Line(
             number: count, bytes: line.bytes, isCut: line.isCut, clockOffset: line.clockOffset)
     }

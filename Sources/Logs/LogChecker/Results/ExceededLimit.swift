@@ -3,6 +3,8 @@ package struct ExceededLimit: Hashable, Sendable {
     package enum Kind: String, Sendable, CaseIterable {
         /// A compressed file ends early.
         case damagedFile
+        /// A file among a real system's logs has no line of a known system.
+        case unknownFile
         /// A trace line is too long to be read whole.
         case longLine
         /// A real system's message begins too late in its line.

@@ -49,12 +49,14 @@ struct RunExcerpt: Sendable {
         if room == nil, entries.count > 2 * RunExcerpt.before { forget(RunExcerpt.before) }
     }
 
-    /// The part around a line of the log.
-    func part(around line: Int, before: Int, after: Int) -> RunExcerpt {
+    /// The events around a line of the log, without the other lines.
+    func events(around line: Int, before: Int, after: Int) -> RunExcerpt {
         var part = self
-        let index = entries.firstIndex { $0.location.line >= line } ?? entries.count
-        if entries.count > index + after {
-            part.entries.removeLast(entries.count - index - after)
+        part.entries.removeAll { $0.event == nil }
+        let count: Int = part.entries.count
+        let index: Int = part.entries.firstIndex { $0.location.line >= line } ?? count
+        if count > index + after {
+            part.entries.removeLast(count - index - after)
             part.omitsEnd = true
         }
         if index > before { part.forget(index - before) }

@@ -22,11 +22,12 @@ package struct RunWindow: Sendable {
     private let excerpt: RunExcerpt
     let unit: LogTimeUnit
 
-    /// The part of the window around the first violation, or else its end.
-    package func part(before: Int, after: Int) -> RunWindow {
+    /// The events around the first violation, or else the last ones. The log's other lines are
+    /// left out, because they may be private.
+    package func publicPart(before: Int, after: Int) -> RunWindow {
         let line = report.cause?.line ?? .max
         return RunWindow(
-            excerpt.part(around: line, before: before, after: after), report, unit: unit)
+            excerpt.events(around: line, before: before, after: after), report, unit: unit)
     }
 
     /// The index of the last line at or before a finding; nil if it is outside the window.

@@ -52,7 +52,7 @@ package struct RunPresenter: Localizing {
             session.lines.append(self.mark(atStep: mark))
             sentences = [narrator.sentence(cause), narrator.rule(of: cause)]
         }
-        if let limit = report.exceededLimit { sentences.append(limit.sentence(l10n)) }
+        sentences += omissions
         if hasCaption, !sentences.isEmpty {
             let caption = Narration.say(sentences.joined(separator: " "))
             session.lines.append(SessionLine(moment: .step(mark ?? 0), .narration(caption)))
@@ -87,8 +87,8 @@ package struct RunPresenter: Localizing {
     /// The server names, shortened to fit the screen but still distinct.
     private var shortNames: [String] { RunWindow.shortNames(window.servers) ?? window.traceNames }
 
-    /// A notice that only part of the log is checked or shown, or that names were shortened.
-    package var notice: String? {
+    /// Says that only part of the log is checked or shown.
+    private var omissions: [String] {
         var parts: [String] = []
         if let limit = report.exceededLimit { parts.append(limit.sentence(l10n)) }
         if window.omitsStart || window.omitsEnd, let first = window.lines.first,
@@ -96,6 +96,12 @@ package struct RunPresenter: Localizing {
         {
             parts.append(say("explain.part", ["first": first.number, "last": last.number]))
         }
+        return parts
+    }
+
+    /// A notice of the omissions, and that names were shortened.
+    package var notice: String? {
+        var parts: [String] = omissions
         let names = zip(shortNames, window.servers).filter { $0 != $1 }
         if !names.isEmpty {
             let list = names.map { "\($0) = \($1)" }.joined(separator: ", ")

@@ -9,6 +9,8 @@ package struct RunReportFormatter: Localizing {
     package let l10n: Localizer
     /// The width at which paragraphs are wrapped.
     private let columns: Int
+    /// How many later violations the text lists.
+    private static let listedConsequences = 5
 
     package init(_ report: RunReport, l10n: Localizer, columns: Int) {
         (self.report, self.l10n, self.columns) = (report, l10n, columns)
@@ -57,12 +59,14 @@ package struct RunReportFormatter: Localizing {
             lines.append(indented(caveat))
         }
         if !report.consequences.isEmpty { lines += ["", say("explain.later")] }
-        for finding in report.consequences.prefix(5) {
+        for finding in report.consequences.prefix(Self.listedConsequences) {
             let text = say(
                 "explain.inLine",
                 ["says": narrator.sentence(finding), "line": location(of: finding)])
             lines.append(text.wrapped(columns: columns, indent: "    ", first: "  "))
         }
+        let unlisted: Int = report.consequences.count - Self.listedConsequences
+        if unlisted > 0 { lines.append(indented(say("explain.moreLater", count: unlisted))) }
         if let limitText { lines += ["", limitText.wrapped(columns: columns)] }
         return lines.joined(separator: "\n")
     }
@@ -167,6 +171,15 @@ package struct RunReportFormatter: Localizing {
 
     /// The verdict as one object; unknown values are null.
     package var json: String { json(adding: { _ in }) }
+
+    /// The verdict on the worst of `runs`. If there are several, it counts them.
+    package func json(among runs: [RunReport]) -> String {
+        json(adding: { json in
+            guard runs.count > 1 else { return }
+            json.field("runs", runs.count)
+            json.field("brokenRuns", runs.count(where: { $0.verdict == .broken }))
+        })
+    }
 
     func json(summary: String? = nil, adding more: (inout JSONText) -> Void) -> String {
         JSONText.object { json in

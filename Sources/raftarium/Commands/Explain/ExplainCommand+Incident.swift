@@ -11,9 +11,6 @@ extension ExplainCommand {
         mayOpen: Bool
     ) throws {
         var report = whole
-        for file in systemLogs.parser.unrecognizedFiles {
-            printError(say("incident.strangeFile", ["file": file]))
-        }
         if anonymous {
             let names = report.incidents[0].realNames.sorted(by: <).map { "\($0) = \($1)" }
             printError(say("incident.replaced", ["list": names.joined(separator: ", ")]))

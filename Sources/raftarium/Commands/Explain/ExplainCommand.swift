@@ -1,10 +1,10 @@
 import ArgumentParser
-import TerminalUI
 import EmbeddedFiles
 import Forecasts
 import LogChecker
 import LogReports
 import Platform
+import TerminalUI
 
 /// `raftarium explain`: reads a student's own log and reports the first violation.
 struct ExplainCommand: ParsableCommand, ValidatedCommand {
@@ -137,7 +137,7 @@ struct ExplainCommand: ParsableCommand, ValidatedCommand {
             return
         }
         if json {
-            printJSON(report.formatted.json)
+            printJSON(report.formatted.json(among: reports))
             for finding in report.consequences { printJSON(report.formatted.json(finding)) }
             return
         }
@@ -148,7 +148,7 @@ struct ExplainCommand: ParsableCommand, ValidatedCommand {
         if let cluster = RunReport.worst(among: reports).flatMap(logs.cluster(of:)) {
             printOut("\n" + say("explain.together", count: cluster.count))
         }
-        if reports.count > 1 { printOut("\n" + say("explain.moreRuns", count: reports.count)) }
+        if reports.count > 1 { printOut("\n" + overview(of: reports)) }
         guard mayOpen, report.eventCount > 0, ObservedScreen.isWanted() else { return }
         if reader.window == nil, logs.canBeReadAgain {
             reader = LogReader(keepsRun: true, wordings: patterns)
@@ -156,6 +156,13 @@ struct ExplainCommand: ParsableCommand, ValidatedCommand {
             try logs.read(into: &reader)
         }
         try ObservedScreen(reader.window, appearance).show()
+    }
+
+    /// Says how many runs there are, because only the worst one is reported.
+    private func overview(of runs: [RunReport]) -> String {
+        let brokenCount: Int = runs.count(where: { $0.verdict == .broken })
+        guard brokenCount > 0 else { return say("explain.moreRuns", count: runs.count) }
+        return say("explain.brokenRuns", count: brokenCount, ["runs": runs.count])
     }
 
     /// Prints the summary of a real system's clusters or groups, with what belongs to no run.

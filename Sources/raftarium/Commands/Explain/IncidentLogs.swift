@@ -33,6 +33,14 @@ final class IncidentLogs {
         return parser.read(line, number: number, of: file ?? name)
     }
 
+    /// The first part of the logs that the parser could not read.
+    private var exceededLimit: ExceededLimit? {
+        if let place = parser.longPrefixLines.first {
+            return ExceededLimit(.longPrefix, file: place.file, line: place.line)
+        }
+        return parser.unrecognizedFiles.first.map { ExceededLimit(.unknownFile, file: $0) }
+    }
+
     /// - Parameter checked: the result of checking the rules against all lines at once.
     func report(checked: RunReport?, isAnonymous: Bool = false) -> IncidentReport {
         let isAnonymous = isAnonymous || self.isAnonymous
@@ -44,9 +52,9 @@ final class IncidentLogs {
         for lines in incidents.flatMap(\.incarnations) { lives.read(lines) }
         var worst = RunReport.worst(of: lives.reports) ?? checked
         worst?.note(checked?.exceededLimit)
-        if let place = parser.longPrefixLines.first {
+        if let exceededLimit {
             worst = worst ?? RunReport()
-            worst?.note(ExceededLimit(.longPrefix, file: place.file, line: place.line))
+            worst?.note(exceededLimit)
         }
         return IncidentReport(
             incidents: incidents, messages: counted.map { (entries[$0.key], $0.value) },

@@ -54,7 +54,7 @@ struct ObservedScreen {
 
     func write(to file: String) throws {
         // Only the lines around the first violation: the page must stay small enough to send.
-        let part = window.part(before: 1_500, after: 500)
+        let part = window.publicPart(before: 1_500, after: 500)
         let walkthrough = try makeWalkthrough(part, hasCaption: true)
         guard var script = try? ExportSource(walkthrough) else {
             throw reportError(say("explain.nothing"))
