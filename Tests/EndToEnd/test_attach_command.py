@@ -225,3 +225,34 @@ def test_the_time_limit_holds_within_a_run_which_then_is_no_pass(program, folder
 )
 def test_wrong_arguments_say_what_would_be_right(program, arguments, message):
     assert message in attach(program, *arguments, code=2).stderr
+
+
+# Relays an adapter's answers, but replaces one with a problem, in the first process to get so far.
+FAILS_ONCE = """import json, pathlib, subprocess, sys
+kind, marker, *command = sys.argv[1:]
+raft = subprocess.Popen(command, stdin=-1, stdout=-1, text=True, bufsize=1)
+for count, request in enumerate(sys.stdin):
+    raft.stdin.write(request)
+    answer = raft.stdout.readline().strip()
+    if count == 2500 and not pathlib.Path(marker).exists():
+        pathlib.Path(marker).touch()
+        answer = json.dumps({"problems": [{"kind": kind, "message": "only once"}]})
+    print(answer, flush=True)
+"""
+
+
+@pytest.mark.parametrize(("kind", "verdict"), [("panic", "unfinished"), ("loop", "none")])
+def test_a_crash_that_does_not_repeat_is_no_pass(program, folder, kind, verdict):
+    relay = write(folder / "relay.py", FAILS_ONCE)
+    command = quoted(sys.executable, relay, kind, folder / "failed", sys.executable, PYTHON_RAFT)
+    options = ["--command", command, "--fuzz", "--runs", 8, "--jobs", 1, "--json"]
+    report = json.loads(program.run("attach", *options).stdout)
+    assert (report["verdict"], report["failures"]) == (verdict, [])
+    assert report["unconfirmed"]
+
+
+def test_a_replay_without_its_pause_has_no_verdict(program, folder):
+    commands = write(folder / "commands", "cluster nodes=3 seed=1; pause n1 applier/2; elect")
+    options = ["--command", quoted(sys.executable, PYTHON_RAFT), "--replay", commands]
+    report = " ".join(attach(program, *options, code=2).stdout.split())
+    assert "could not complete 'pause n1 applier/2'" in report

@@ -315,7 +315,8 @@ def test_a_pause_replays_after_an_edit_has_moved_its_line(attach, folder):
         again["departsAt"] is None and f"election.go:{line + 3} " in again["failure"]["pauses"][0]
     )
     script = write(folder / "commands", "pause n1 campaign/7; elect")
-    assert "no pause point campaign/7" in " ".join(attach("--replay", script).stdout.split())
+    report = attach("--replay", script, code=2).stdout
+    assert "no pause point campaign/7" in " ".join(report.split())
 
 
 def test_correct_code_is_not_accused_when_the_cluster_asks_for_a_first_snapshot(attach, folder):

@@ -202,9 +202,9 @@ def test_a_field_that_the_user_has_named_is_no_guess(attach, lab):
 
 def test_what_earlier_runs_left_in_the_process_is_no_failure(attach, lab):
     arguments = ["--fuzz", "--runs", 20, "--jobs", 1, "--stage", "elections"]
-    report = text(attach(*arguments, lab=lab, habit="counts-nodes"))
+    report = text(attach(*arguments, lab=lab, habit="counts-nodes", code=2))
     assert "did not repeat in a new process" in report and "too many nodes" in report
-    assert "No failure in 20 runs" not in report
+    assert "There is no verdict" in report
 
 
 # The lab's tester

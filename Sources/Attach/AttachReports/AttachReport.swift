@@ -89,8 +89,8 @@ package struct AttachReport {
 
     package enum Verdict: String {
         case none, broken
-        /// Nothing was found, but a layer was not built, too few runs came to their end, or a
-        /// replay did not.
+        /// Nothing was found, but a layer was not built, too few runs came to their end, a crash
+        /// did not repeat, or a replay could not be completed.
         case unfinished
     }
 

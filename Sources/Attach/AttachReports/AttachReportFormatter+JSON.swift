@@ -51,6 +51,9 @@ extension AttachReportFormatter {
         guard let effort = report.effort else { return writeReplays(to: &json) }
         json.field("runs", effort.tally.runCount)
         json.field("unfinishedRuns", effort.tally.unfinishedCount + effort.tally.unconfirmed.count)
+        if let finding = effort.tally.unconfirmedCrash ?? effort.tally.unconfirmed.first {
+            json.field("unconfirmed", narrator.sentence(finding))
+        }
         json.field("abandonedRuns", effort.tally.abandonedCount)
         json.field("steps", effort.tally.stepCount)
         json.field("cpuSeconds", raw: effort.cpuSeconds.fixed(3))

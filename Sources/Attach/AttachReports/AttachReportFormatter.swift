@@ -158,6 +158,8 @@ package struct AttachReportFormatter: Localizing {
                 sentences.append(say("attach.laterStage", ["stage": next.rawValue]))
             }
             sentences += report.storeNote.map { [$0] } ?? []
+        } else if tally.unconfirmedCrash != nil {
+            sentences.append(say("attach.unconfirmedCrash"))
         } else if tally.runCount == 0 {
             sentences.append(say("attach.noRunFinished"))
         } else if report.probe.limit == .cutShort {
@@ -171,7 +173,7 @@ package struct AttachReportFormatter: Localizing {
                 narrator.sentence(first.finding),
             ]
         }
-        if let first = tally.unconfirmed.first {
+        if let first = tally.unconfirmedCrash ?? tally.unconfirmed.first {
             sentences += [
                 say("attach.unconfirmed", count: tally.unconfirmed.count), narrator.sentence(first),
             ]

@@ -13,7 +13,8 @@ package struct CommandFile {
         /// A sentence for each command that did nothing, or not what it says.
         package var notes: [String] = []
         package var narration: [ScheduledNarration] = []
-        /// The first command that the schedule lacks, or has only a part of.
+        /// The first command that the schedule lacks or has only a part of, or that the code
+        /// has no pause point for.
         package var unfinishedCommand: String?
     }
 
@@ -111,7 +112,8 @@ package struct CommandFile {
             let (commands, outcome) = runner.resolve(
                 line.command, namesTimeLimit: line.namesTimeLimit, in: &session, l10n)
             result.schedule.commands += commands
-            if case .failed = outcome {
+            let lacksPoint: Bool = commands.contains { $0.lacksPausePoint(in: adapter.greeting) }
+            if outcome.hasFailed || lacksPoint {
                 result.unfinishedCommand = result.unfinishedCommand ?? text
             }
             guard var reason = outcome.problem else { continue }
@@ -133,6 +135,18 @@ package struct CommandFile {
         guard case .own(let text) = line else { return nil }
         var parser = ScheduleParser(text, nodeCount: setup.nodeCount)
         return try? parser.command()
+    }
+}
+
+extension CommandOutcome {
+    fileprivate var hasFailed: Bool { if case .failed = self { true } else { false } }
+}
+
+extension ClusterCommand {
+    /// Such a pause injects no fault, so the replay says nothing about the race that needed it.
+    fileprivate func lacksPausePoint(in greeting: Greeting) -> Bool {
+        guard case .pause(_, let point) = self else { return false }
+        return greeting.point(point) == nil
     }
 }
 

@@ -36,9 +36,19 @@ package struct FuzzTally: Sendable {
         (wanted, self.keepsGoing) = (runs, keepsGoing)
     }
 
-    /// Whether enough of the runs have finished to say that there is no failure.
+    /// Whether enough of the runs have finished, and none has crashed, so that there is no failure.
     package var isConclusive: Bool {
-        runCount > unfinishedCount + unconfirmed.count + abandonedCount / FuzzTally.replacements
+        guard unconfirmedCrash == nil else { return false }
+        let undecidedCount: Int = unfinishedCount + unconfirmed.count
+        return runCount > undecidedCount + abandonedCount / FuzzTally.replacements
+    }
+
+    /// The first unconfirmed failure that a busy machine or a long-lived process can't explain.
+    package var unconfirmedCrash: AttachFinding? {
+        unconfirmed.first { finding in
+            guard let kind = finding.problem?.kind else { return false }
+            return kind.isFatal && !kind.isRunaway
+        }
     }
 
     /// The number of the next run, counted from 0; nil if no more are needed.
