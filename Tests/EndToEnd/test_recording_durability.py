@@ -4,7 +4,7 @@ import random
 import time
 
 import pytest
-from support import PtyProcess, recordings, sample, wait_for
+from support import PtyProcess, recordings, sample, wait_for, write
 
 KEYS = [*"sssSS xXiHPeA123.OoCcGdfF", "p\r", "gg", ':say "so far"\r', ':mark "here"\r']
 # Text that identifies the warning about an incomplete last line.
@@ -38,7 +38,9 @@ def test_recording_survives_sigkill(program, folder, seed):
     for file in recordings(folder):
         complete_lines = b"".join(before.get(file, b"").rpartition(b"\n")[:2])
         assert file.read_bytes().startswith(complete_lines)
-        assert program.run("verify", file).code == 0, file.read_text(errors="replace")
+        # The kill may come between creating a file and writing its first lines.
+        if file.stat().st_size:
+            assert program.run("verify", file).code == 0, file.read_text(errors="replace")
 
 
 def test_truncated_recording_loads_and_warns_about_a_partial_line(program, folder):
@@ -46,13 +48,27 @@ def test_truncated_recording_loads_and_warns_about_a_partial_line(program, folde
     use_and_kill(program, folder, rng)
     file = recordings(folder)[0]
     content = file.read_bytes()
-    header_size = sum(map(len, content.splitlines(keepends=True)[:2]))
+    header_size = sum(map(len, content.splitlines(keepends=True)[:3]))
     sizes = range(header_size, len(content) + 1)
     for size in sorted(rng.sample(sizes, min(60, len(sizes)))):
         file.write_bytes(content[:size])
         result = program.run("verify", file)
         assert result.code == 0, content[:size]
         assert (INCOMPLETE_LINE in result.stderr) != content[:size].endswith(b"\n"), content[:size]
+
+
+@pytest.mark.parametrize(
+    ("typed", "kept"),
+    [("crash n2", "crash n2"), ("@0 crash n2", "# @0 crash n2"), ("crash\0\0", "# crash")],
+)
+def test_resume_keeps_a_last_line_that_has_no_newline(program, folder, typed, kept):
+    file = folder / "run.raft"
+    program.output("--linear", "--record", file, input="crash n1\n")
+    before = file.read_text()
+    write(file, before + typed)
+    program.output("resume", file, "--linear", input="crash n3\n")
+    assert file.read_text().startswith(before + kept)
+    assert ("crash n2" in program.output("tidy", file)) == (typed == kept)
 
 
 def test_linear_mode_says_that_it_has_no_picture(program):

@@ -2,6 +2,7 @@
 
 from pathlib import Path
 
+import pytest
 from support import Program, write
 
 # With this bandwidth, a longer value delays every later message by microseconds.
@@ -29,3 +30,32 @@ def test_tidy_names_the_captions_that_it_leaves_out(program: Program, folder: Pa
     assert "Repaired." in result.stderr and "Repaired." not in result.stdout
     advice = result.stderr.split("`")[1]
     assert "Repaired." in program.output("tidy", "-", input=f"{text}{advice}\n")
+
+
+@pytest.mark.parametrize("command", [["tidy"], ["trim", "a.."]], ids=["tidy", "trim"])
+def test_published_comments_are_kept(program: Program, command: list[str]) -> None:
+    comments = ["# Summary: A repair", "# Remember: The leader's log wins."]
+    text = RECORDING + "\n".join(['@121 mark "a"', *comments, ""])
+    script = program.output(command[0], "-", *command[1:], input=text)
+    assert set(comments) <= set(script.splitlines())
+    assert "ok" in program.output("verify", "-", input=script)
+
+
+def test_trim_omits_undone_captions_and_names_those_on_other_branches(program: Program) -> None:
+    recording = """raftarium 1
+# recorded by raftarium 1.4
+cluster nodes=3 seed=7 engine=11
+@10 mark "a"
+@10 say "Oops."
+@10 unsay "Oops."
+@30 mark "b"
+branch "other" from "main" at 20
+@20 crash n1
+@20 say "Elsewhere."
+@20 mark "c"
+switch "main"
+"""
+    to_side_branch = program.output("trim", "-", "a..c", input=recording)
+    assert "Elsewhere." in to_side_branch and "Oops." not in to_side_branch
+    on_main = program.run("trim", "-", "a..b", input=recording)
+    assert "Elsewhere." in on_main.stderr and "Elsewhere." not in on_main.stdout

@@ -2,6 +2,7 @@ import ArgumentParser
 import ContentLibrary
 import Platform
 import RaftSim
+import TerminalUI
 import Visualizer
 
 /// `raftarium resume`: returns to a lesson's page, or continues a recording in the same file.
@@ -64,9 +65,9 @@ struct ResumeCommand: ParsableCommand {
         guard source.hasFixedEngine else { return try continueInNewRecording(after: url) }
         let walkthrough = try source.run(isLimited: false)
         try source.checkCluster(walkthrough.runner)
-        if file != nil, source.unfinishedLine != nil {
-            // New lines must not be appended to half a line.
-            guard file?.removeUnfinishedLine() == true else {
+        if let file, let line = source.unfinishedLine {
+            // New lines must not be appended to half a line, but someone may have typed it.
+            guard file.replaceUnfinishedLine(with: Self.comment(line)) else {
                 throw reportError("\(url.path): \(String(cString: strerror(errno)))")
             }
         }
@@ -101,6 +102,12 @@ struct ResumeCommand: ParsableCommand {
         // The last existing line may lack its newline.
         if source.text.last != UInt8(ascii: "\n") { recording.append("\n".utf8) }
         try appearance.show(model, recorder: Recorder(continuing: recording, folder: folder))
+    }
+
+    /// A comment that the parser accepts, whatever a power failure has left in the line.
+    private static func comment(_ line: String) -> String {
+        let bytes = PlainText.lines(line).utf8.prefix(SessionLimits.lineBytes)
+        return "# " + String(decoding: bytes, as: UTF8.self)
     }
 
     private func continuing(_ finished: SessionRunner, of source: ScriptSource) -> Model {

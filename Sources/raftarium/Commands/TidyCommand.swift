@@ -14,19 +14,12 @@ struct TidyCommand: ParsableCommand {
         let source = try ScriptSource.load(file)
         let walkthrough = try source.run()
         try source.checkCluster(walkthrough.runner)
-        guard let text = walkthrough.tidied() else {
+        guard let session = walkthrough.tidied() else {
             try source.checkSimulated(walkthrough.runner)
             throw reportError(say("cli.tidy.fails", ["name": source.name]), status: 1)
         }
-        printScript("\(text)")
-        for (branch, captions) in (try? source.export(walkthrough, in: l10n.catalog))?
-            .captionsOnOtherBranches ?? []
-        {
-            let line: Command = .branch(.switchBranch(branch))
-            printError(
-                "\(source.name): "
-                    + say("cli.tidy.otherBranch", count: captions.count, ["line": line]))
-            for caption in captions { printError("  " + caption) }
-        }
+        let script = RewrittenScript(session: session, source: source)
+        printScript(script.text)
+        script.listCaptionsOnOtherBranches(of: walkthrough)
     }
 }

@@ -23,18 +23,11 @@ struct TrimCommand: ParsableCommand {
             Self.name(marks[..<dots.lowerBound]), Self.name(marks[dots.upperBound...])
         )
         // A recording appends its corrections, so they may stand far from the lines they change.
-        let tidied = source.isRecording && source.session.goesBack ? try source.run().tidied() : nil
-        let part: Session
-        do {
-            // A mark on a side branch is only in the original.
-            if let trimmed = try? tidied?.trimmed(from: first, to: last) {
-                part = trimmed
-            } else {
-                part = try source.session.trimmed(from: first, to: last)
-            }
-        } catch {
-            throw reportError("\(source.name): \(ErrorFormatter(l10n).message(error))")
-        }
+        let hasCorrections: Bool = source.isRecording && source.session.goesBack
+        let walkthrough: Walkthrough? = hasCorrections ? try source.run() : nil
+        let tidiedPart: Session? = try? walkthrough?.tidied()?.trimmed(from: first, to: last)
+        // A mark on a side branch is only in the original.
+        let part: Session = try tidiedPart ?? untidiedPart(of: source, from: first, to: last)
         // The trimmed part must pass on its own.
         do {
             _ = try Walkthrough(part, limits: source.limits)
@@ -43,7 +36,24 @@ struct TrimCommand: ParsableCommand {
             throw reportError(
                 say("cli.trim.fails", ["name": source.name, "reason": reason]), status: 1)
         }
-        printScript("\(part)")
+        let script = RewrittenScript(session: part, source: source)
+        printScript(script.text)
+        if let walkthrough, tidiedPart != nil {
+            script.listCaptionsOnOtherBranches(of: walkthrough)
+        }
+    }
+
+    /// The lines between two marks, without the words that their author took back.
+    private func untidiedPart(of source: ScriptSource, from first: String?, to last: String?) throws
+        -> Session
+    {
+        let session: Session = try SessionParser(file: source.name)
+            .parse(RecordingCopy(source).bytes)
+        do {
+            return try session.trimmed(from: first, to: last)
+        } catch {
+            throw reportError("\(source.name): \(ErrorFormatter(l10n).message(error))")
+        }
     }
 
     private static func name(_ text: Substring) -> String? { text.isEmpty ? nil : String(text) }

@@ -53,7 +53,15 @@ final class Recorder {
         guard let line = try? SessionParser().parseLine(last) else { return (end + 1, false) }
         // The recorder writes the time after every command that changes the world.
         let hasTime = String(decoding: last, as: UTF8.self).firstRange(of: "  # ") != nil
-        return (end + 1, line.command.isNarration || hasTime)
+        return (end + 1, line.command.isNarration || hasTime || isTyped(line))
+    }
+
+    /// Whether a person has added the line: the recorder begins every action with its position.
+    private static func isTyped(_ line: SessionLine) -> Bool {
+        switch line.command {
+        case .cluster, .branch, .observe: false
+        default: line.moment == nil
+        }
     }
 
     /// Starts a new recording.

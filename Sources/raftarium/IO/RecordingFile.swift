@@ -71,11 +71,14 @@ final class RecordingFile {
         return true
     }
 
-    /// Removes a last line that its writer did not finish.
-    func removeUnfinishedLine() -> Bool {
+    /// Replaces a last line that has no newline.
+    func replaceUnfinishedLine(with line: String) -> Bool {
         guard !written.isEmpty else { return false }
         written.removeSubrange(Self.endOfLines(in: written[...])...)
-        return ftruncate(descriptor, off_t(written.count)) == 0
+        guard ftruncate(descriptor, off_t(written.count)) == 0 else { return false }
+        append((line + "\n").utf8)
+        flush()
+        return true
     }
 
     /// Writes all pending data, or records the error in `problem`.

@@ -74,6 +74,7 @@ struct TextFileTests {
         arguments: [
             ("@5 expect leaders == 7", true), ("@5 crash n1  # 1.2ms", true),
             ("@5 crash n1", false), ("@5 say \"half", false), ("@5 check 12ab", false),
+            ("crash n1", true), ("branch \"b\" from \"main\" at 5", false),
         ])
     func lastLine(line: String, isWhole: Bool) {
         let start = "raftarium 1\n# recorded by raftarium 0.4\ncluster nodes=3\n"
