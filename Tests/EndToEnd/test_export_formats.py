@@ -43,10 +43,13 @@ def test_svg_is_well_formed(program, script, options):
     xml.dom.minidom.parseString(program.output("export", script, "--svg", "-", *options.split()))
 
 
-@pytest.mark.parametrize(("name", "warns"), [("a.PNG", True), ("a.svg", False)])
-def test_svg_under_another_formats_name_gets_a_warning(program, script, folder, name, warns):
-    result = program.run("export", script, "--svg", folder / name)
-    assert result.code == 0 and ("is an SVG file" in result.stderr) == warns
+@pytest.mark.parametrize(
+    ("option", "name"), [("--svg", "a.PNG"), ("--film", "a.webm"), ("--cast", "a.gif")]
+)
+def test_another_formats_name_is_refused(program, script, folder, option, name):
+    result = program.run("export", script, option, folder / name)
+    assert result.code == 2 and f"{option} cannot write" in result.stderr
+    assert not (folder / name).exists()
 
 
 @pytest.mark.parametrize(

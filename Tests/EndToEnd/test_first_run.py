@@ -92,7 +92,8 @@ def test_ten_commands_compact_the_log_also_on_a_later_start(program, folder):
         ("--prevote", 2, "prevote=VALUE"),
         ("--linear --theme light", 2, "did you mean default-light?"),
         ("--linear --theme ./nord.toml", 2, "themes/nord.toml, and pass --theme nord"),
-        ("--linear split-vote --nodes 3", 0, "ignores --nodes 3"),
+        ("--linear split-vote --nodes 3", 2, "run: raftarium --nodes 3"),
+        ("--linear --tour split-vote", 2, "--tour opens its own lesson"),
         ("themes", 0, "its role's color"),
     ],
 )
@@ -106,3 +107,9 @@ def test_without_a_terminal_it_exits_with_2_and_prints_no_escapes(program):
     result = program.run()
     assert result.code == 2
     assert "\x1b" not in result.output
+
+
+@pytest.mark.parametrize("command", ["verify", "run --trace"])
+def test_a_script_without_a_cluster_does_not_pass(program, command):
+    result = program.run(*command.split(), "-", input='raftarium 2\ntitle "Nothing yet"\n')
+    assert result.code == 2 and "there is no cluster" in result.stderr

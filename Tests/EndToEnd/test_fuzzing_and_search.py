@@ -147,3 +147,17 @@ def test_traces_of_etcd_raft_are_reproduced(program, archive):
     traces = Path(os.environ["RAFTARIUM_TRACES"])
     follower = traces / "../tools/follow_traces.py"
     subprocess.run([sys.executable, follower, program, traces / f"{archive}.tar.gz"], check=True)
+
+
+@pytest.mark.parametrize(
+    ("options", "refusal"),
+    [
+        ("--seeds 1 --seed 17", "--seed needs --texts"),
+        ("--seeds 1 mine.raft", "mine.raft needs --texts"),
+        ("--texts --count 1 --score", "--score cannot be combined with --texts"),
+        ("--texts --count 1 --bug double-vote", "--bug cannot be combined with --texts"),
+    ],
+)
+def test_an_option_that_would_be_ignored_is_refused(program, options, refusal):
+    result = program.run("fuzz", *options.split())
+    assert result.code == 2 and refusal in result.stderr

@@ -81,7 +81,9 @@ struct RunCommand: ParsableCommand, ValidatedCommand {
     /// Prints the run as the trace that a student's lab would log. Failed expectations are ignored.
     private func printTrace() throws {
         let source = try ScriptSource.load(file).running(under: rules)
-        guard let history = NonStoppingRunner.run(source.session) else { return }
+        guard let history = NonStoppingRunner.run(source.session) else {
+            throw reportError(say("cli.file.noCluster", ["file": source.name]))
+        }
         TraceWriter.write(history) { printOut($0) }
     }
 

@@ -58,6 +58,8 @@ struct WatchCommand: ParsableCommand, ValidatedCommand {
         try reject(say("cli.watch.badNodes"), if: !(1...63).contains(nodeCount))
         try reject(say("cli.watch.recordOrNot"), if: record != nil && appearance.noRecord)
         try reject(say("cli.watch.tourRules"), if: isTour && rules ?? .default != .default)
+        let hasScript: Bool = source != nil && source != Scenario.tourName
+        try reject(say("cli.watch.tourOrScript"), if: tour && hasScript)
         let hasOtherStart: Bool = !sources.isEmpty || tour || nodes != nil || seed != nil
         try reject(say("cli.watch.logsOrOther"), if: logs != nil && hasOtherStart)
         guard let source, sources.count > 1, source == sources[0] else { return }
@@ -88,7 +90,7 @@ struct WatchCommand: ParsableCommand, ValidatedCommand {
             let list = chapters.map { "\"\($0)\"" }.joined(separator: ", ")
             throw reportError(say("cli.watch.noChapter", ["name": from, "names": list]))
         }
-        noteIgnoredOptions(in: &model)
+        try rejectOverriddenOptions(in: model)
         if let notice { model.showNotice(notice) }
         try appearance.checkTerminal()
         let recorder = Recorder(
@@ -98,15 +100,14 @@ struct WatchCommand: ParsableCommand, ValidatedCommand {
         if record != nil, recorder.writeError != nil { throw ExitCode(2) }
     }
 
-    /// Says so if the script's own cluster overrides `--nodes` or `--seed`.
-    private func noteIgnoredOptions(in model: inout Model) {
+    /// Refuses a `--nodes` or `--seed` that the script's own cluster would override.
+    private func rejectOverriddenOptions(in model: Model) throws {
         var ignored: [String] = []
         if let nodes, nodes != model.world.setup.nodeCount { ignored.append("--nodes \(nodes)") }
         if let seed, seed != model.world.setup.seed { ignored.append("--seed \(seed)") }
         guard !ignored.isEmpty else { return }
-        let l10n: Localizer = model.l10n
-        let note = l10n.say("cli.watch.hasOwnCluster", ["options": ignored.joined(separator: " ")])
-        model.showNotice(model.input.notice.map { l10n.typeset("\($0.text). \(note)") } ?? note)
+        let options: String = ignored.joined(separator: " ")
+        throw reportError(say("cli.watch.hasOwnCluster", ["options": options]))
     }
 
     /// Whether the tour was asked for, by its flag or its name.

@@ -169,6 +169,9 @@ struct ExportCommand: ParsableCommand, ValidatedCommand {
         {
             throw ValidationError(say("cli.export.isText", ["file": file]))
         }
+        for (kind, target) in outputs {
+            if let refusal = kind.refusal(ofName: target) { throw ValidationError(refusal) }
+        }
         try reject(say("cli.export.wholeRecording"), if: recording != nil && choosesPart)
         try rejectUnusedOptions()
         try reject(say("cli.export.lengthAndSpeed"), if: length != nil && speed != nil)
@@ -332,7 +335,6 @@ struct ExportCommand: ParsableCommand, ValidatedCommand {
                     make(kind, script, span, named: name, page, look, theme)
                 }
                 try save(product, to: target, as: kind, progress)
-                if kind.traits.file != .other { kind.warning(ofName: target).map(printError) }
             }
             if let later { return try replayAndExport(original, theme, progress, articleIn: later) }
             summarize(article.span, titled: script.title ?? source.publicName)

@@ -78,13 +78,13 @@ enum ExportFormat: CaseIterable {
         "avi",
     ]
 
-    /// The warning for a file whose name promises another kind of picture; nil if it doesn't.
-    func warning(ofName path: String) -> String? {
+    /// The error for a file whose name promises another kind of picture; nil if it doesn't.
+    func refusal(ofName path: String) -> String? {
         let suffix: String = Self.suffix(of: path)
         let own: String? = self == .film ? "svg" : traits.suffix
         guard Self.pictureSuffixes.contains(suffix), suffix != own else { return nil }
-        return own == "svg"
-            ? say("cli.export.onlySVG", ["file": path])
-            : say("cli.export.misnamed", ["file": path, "format": suffix.uppercased()])
+        return say(
+            "cli.export.misnamed",
+            ["option": traits.option, "file": path, "format": suffix.uppercased()])
     }
 }

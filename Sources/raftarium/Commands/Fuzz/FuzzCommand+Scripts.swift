@@ -15,10 +15,10 @@ extension FuzzCommand {
         TrapReporter.begin()
         let start = realMicroseconds()
         var totals = ScriptFuzzTotals()
-        var seed = options.seed
+        var seed: UInt64 = options.seed ?? 1
         while totals.texts < options.count ?? .max, !Interruption.isRequested {
             let seconds = Double(realMicroseconds() - start) / 1e6
-            if options.count == nil, seconds >= Double(options.seconds) { break }
+            if let limit = options.timeLimit, seconds >= Double(limit) { break }
             TrapReporter.set("fuzz: " + say("cli.fuzz.textTraps", ["seed": seed]) + "\n")
             if print { printOut(Quoting.quoted(fuzz.text(seed: seed))) }
             let outcome = fuzz.run(seed: seed)
@@ -48,10 +48,10 @@ extension FuzzCommand {
 /// The options of `fuzz --texts`.
 struct ScriptFuzzOptions: ParsableArguments, ValidatedCommand {
     @Option(help: .say("cli.fuzz.textSeconds"))
-    var seconds = 60
+    var seconds: Int?
 
     @Option(help: .say("cli.fuzz.textSeed"))
-    var seed: UInt64 = 1
+    var seed: UInt64?
 
     @Option(help: .say("cli.fuzz.textCount"))
     var count: Int?
@@ -59,9 +59,23 @@ struct ScriptFuzzOptions: ParsableArguments, ValidatedCommand {
     @Argument(help: .say("cli.fuzz.textFiles"))
     var files: [String] = []
 
+    /// In seconds; nil if only the count limits the run.
+    var timeLimit: Int? { seconds ?? (count == nil ? 60 : nil) }
+
     func validateOptions() throws {
-        guard (1...1_000_000).contains(seconds), (1...1_000_000_000).contains(count ?? 1) else {
+        let hasValidTime: Bool = (1...1_000_000).contains(seconds ?? 1)
+        guard hasValidTime, (1...1_000_000_000).contains(count ?? 1) else {
             throw ValidationError(say("cli.fuzz.badTexts"))
+        }
+    }
+
+    /// Refuses any that was given, for a run without `--texts`.
+    func rejectAll() throws {
+        try reject(say("cli.fuzz.needsTexts", ["option": "--seed"]), if: seed != nil)
+        try reject(say("cli.fuzz.needsTexts", ["option": "--seconds"]), if: seconds != nil)
+        try reject(say("cli.fuzz.needsTexts", ["option": "--count"]), if: count != nil)
+        if let file = files.first {
+            throw ValidationError(say("cli.fuzz.unusedFile", ["file": file]))
         }
     }
 }

@@ -71,12 +71,41 @@ struct FuzzCommand: ParsableCommand, ValidatedCommand {
         if let absent = bug.first(where: { !Options(rules: rules).allows($0) }) {
             throw ValidationError(say("failure.noMechanism", ["bug": absent.name]))
         }
-        try reject(
-            say("cli.fuzz.badRules"),
-            if: rules != .default && (texts || crashSweep != nil || clusterTest != nil))
-        try reject(
-            say("cli.fuzz.badTimeouts"),
-            if: timeouts == .manual && (texts || score || crashSweep != nil || clusterTest != nil))
+        try rejectUnusedOptions()
+    }
+
+    /// An ignored option would let the fuzzer pass something other than what was asked for.
+    private func rejectUnusedOptions() throws {
+        if !texts { try textOptions.rejectAll() }
+        try reject(say("cli.fuzz.badRules"), if: rules != .default && crashSweep != nil)
+        let allModes: [(name: String, isGiven: Bool, uses: [String])] = [
+            ("--texts", texts, ["--print"]),
+            ("--crash-sweep", crashSweep != nil, ["--bug"]),
+            ("--cluster-test", clusterTest != nil, ["--seeds", "--bug"]),
+            ("--score", score, ["--seeds", "--bug", "--nodes", "--rules"]),
+        ]
+        let modes = allModes.filter { $0.isGiven }
+        guard let mode = modes.first else { return }
+        let others: [String] = modes.dropFirst().map { $0.name } + givenOptions
+        if let unused = others.first(where: { !mode.uses.contains($0) }) {
+            throw ValidationError(say("cli.fuzz.notInMode", ["option": unused, "mode": mode.name]))
+        }
+    }
+
+    /// The options that differ from their defaults, of those that can change a result.
+    private var givenOptions: [String] {
+        let isGiven: KeyValuePairs<String, Bool> = [
+            "--seeds": !seeds.isDefault,
+            "--bug": !bug.isEmpty,
+            "--nodes": nodeCount != 5,
+            "--members": members,
+            "--rules": rules != RuleSet.default,
+            "--timeouts": timeouts != TimeoutMode.auto,
+            "--print": print,
+            "--events": events > 0,
+            "--first": first,
+        ]
+        return isGiven.filter { $0.value }.map { $0.key }
     }
 
     func run() throws {

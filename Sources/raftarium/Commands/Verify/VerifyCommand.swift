@@ -60,6 +60,7 @@ struct VerifyCommand: ParsableCommand, ValidatedCommand {
             printOut(failed("\(source.name):\(error.line)", reason))
             return false
         }
+        try source.checkCluster(walkthrough.runner)
         let undetected = walkthrough.teaches.filter { bug in
             (try? Walkthrough(source.session, breaking: [bug], limits: source.limits)) != nil
         }
