@@ -41,6 +41,7 @@ final class PageEngine {
             session?.writeState(to: &json)
         case "shape":
             if let scalar = Unicode.Scalar(number(1)) { writeShape(of: scalar, to: &json) }
+        case "copy": writeCopy(of: word(1), to: &json)
         case "begin": testRunner = SessionRunner()
         case "events": writeEvents(of: word(1), to: &json)
         default: preconditionFailure()
@@ -64,6 +65,16 @@ final class PageEngine {
         } catch {
             json.field("problem", error.text)
         }
+    }
+
+    /// The recording as `export --recording` writes it; nothing if it can't be replayed.
+    private func writeCopy(of recording: String, to json: inout JSONText) {
+        let text: [UInt8] = Array(recording.utf8)
+        guard let session = try? SessionParser().parse(text) else { return }
+        let copy = RecordingCopy(of: text, session: session, isSigned: true) {
+            try? Walkthrough(session, isRecorded: false, limits: PageOpening.ownLimits)
+        }
+        if let copy { json.field("text", String(decoding: copy.bytes, as: UTF8.self)) }
     }
 
     /// The path of a character that must fill its cell, as the SVG export draws it.

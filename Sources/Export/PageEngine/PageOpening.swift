@@ -25,7 +25,7 @@ struct PageOpening {
     private static let foreignGoals = 16
     private static let foreignLimits = HistoryLimits(moves: 500_000, bytes: 256 << 20)
     /// The module's memory ends at 2 GiB, and its allocator rounds up.
-    private static let ownLimits = HistoryLimits(
+    static let ownLimits = HistoryLimits(
         moves: HistoryLimits.ofRecording.moves, bytes: 1 << 30)
     /// More errors of a script would push the screen out of the window.
     private static let shownErrors = 5

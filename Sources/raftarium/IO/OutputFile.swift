@@ -1,5 +1,6 @@
 import LogChecker
 import Platform
+import RaftSim
 
 /// Writes an output to a path that the user has named, and destroys nothing of theirs.
 ///

@@ -151,6 +151,14 @@ struct ScriptSource {
         return source
     }
 
+    /// What `export --recording` writes.
+    /// - Throws: `ExitCode(1)` after printing the line that failed, if the copy needs a replay.
+    func copyOfRecording() throws -> RecordingCopy {
+        let copy = RecordingCopy(of: text, session: session, isSigned: isRecording) { try? run() }
+        guard let copy else { throw ExitCode(1) }
+        return copy
+    }
+
     /// The same script on another engine.
     func running(on engine: Engine) -> ScriptSource {
         var source = self

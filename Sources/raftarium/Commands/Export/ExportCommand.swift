@@ -280,7 +280,7 @@ struct ExportCommand: ParsableCommand, ValidatedCommand {
         }
         // A copy has no size limit, so it succeeds even if another export would fail.
         if let recording {
-            try OutputFile.write(RecordingCopy(source), to: recording)
+            try OutputFile.write(source.copyOfRecording(), to: recording)
             confirm(recording, as: .recording)
         }
         guard outputs.contains(where: { $0.kind != .recording }) else { return }

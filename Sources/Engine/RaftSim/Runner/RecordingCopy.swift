@@ -1,6 +1,4 @@
-import RaftSim
-
-/// What `export --recording` writes: a recording without the words that its author took back.
+/// A recording without the words that its author took back, to be passed on as a file or a link.
 ///
 /// A recording only grows, so it keeps a removed caption, followed by an `unsay`:
 ///
@@ -12,26 +10,30 @@ import RaftSim
 /// The copy has neither line. A correction takes the rank of the line that it replaces, so the
 /// lines of one moment are put into that order. Marks, questions and titles are treated alike.
 /// A handwritten script is copied as it is.
-struct RecordingCopy {
+package struct RecordingCopy {
     private typealias Line = ArraySlice<UInt8>
 
     private let original: [Line]
     private var kept: [Line]
     private var omitted: Set<Line> = []
 
-    var bytes: [UInt8] { Array(kept.joined(separator: [Self.newline])) }
+    package var bytes: [UInt8] { Array(kept.joined(separator: [Self.newline])) }
 
     private static let newline = UInt8(ascii: "\n")
 
-    /// - Throws: `ExitCode(1)` if only a replay can tell what was removed, and that fails.
-    init(_ source: ScriptSource) throws {
-        original = source.text.split(separator: Self.newline, omittingEmptySubsequences: false)
+    /// - Parameters:
+    ///   - session: the parsed text.
+    ///   - isSigned: whether the text says that the recorder wrote it.
+    ///   - replay: runs the session. It is called only if the session has removed something.
+    /// - Returns: nil if the replay fails.
+    package init?(of text: [UInt8], session: Session, isSigned: Bool, replay: () -> Walkthrough?) {
+        original = text.split(separator: Self.newline, omittingEmptySubsequences: false)
         kept = original
-        guard source.isRecording || source.session.isRecorded else { return }
-        let lines: [SessionLine] = source.session.lines
+        guard isSigned || session.isRecorded else { return }
+        let lines: [SessionLine] = session.lines
         var numbers = Set(lines.filter(\.isTitle).dropLast().map(\.number))
         if lines.contains(where: \.removesNarration) {
-            let walkthrough: Walkthrough = try source.run()
+            guard let walkthrough = replay() else { return nil }
             let remaining: [Narrated] = Self.remainingItems(of: walkthrough)
             numbers.formUnion(Self.removedLines(among: lines, remaining: remaining))
             restoreOrder(of: remaining, in: lines)
@@ -42,7 +44,7 @@ struct RecordingCopy {
 
     /// Whether a file is an earlier copy of this recording. All of its lines are then in this copy,
     /// or have been taken back since, so replacing it loses nothing.
-    func continues(_ file: [UInt8]) -> Bool {
+    package func continues(_ file: [UInt8]) -> Bool {
         func lasting(_ lines: [Line]) -> [Line] {
             lines.filter { !$0.isEmpty && !omitted.contains($0) }
         }
