@@ -39,6 +39,7 @@ final class PageSession {
         terminal.hasDrawn = false
         terminal.pauses = 0
         screen?.turn()
+        discardIncompleteHelp()
         guard linear != nil else { return }
         terminal.keys = []
         let elapsed: Microseconds = Self.now() - lastTurn
@@ -52,6 +53,15 @@ final class PageSession {
         lines += answer.output
         unread = answer.unread
         lastTurn = Self.now()
+        discardIncompleteHelp()
+    }
+
+    /// Setting the library discards its index.
+    private func discardIncompleteHelp() {
+        guard PageHelp.hasFailed else { return }
+        PageHelp.hasFailed = false
+        screen?.model.preferences.library = PageHelp.library
+        linear?.model.preferences.library = PageHelp.library
     }
 
     func save() {

@@ -28,8 +28,6 @@ struct PageSettings {
         }
     }()
 
-    private static let library = HelpLibrary(builtInAnd: [])
-
     /// - Parameter language: the code of a built-in language, or the text of a language file.
     mutating func use(language: String) {
         if BuiltInLanguages.codes.contains(language) {
@@ -48,7 +46,7 @@ struct PageSettings {
         model.preferences.followsBackground = chosen == nil
         model.preferences.hasMotion = hasMotion
         model.preferences.keyMap = KeyMap(Self.keys)
-        model.preferences.library = Self.library
+        model.preferences.library = PageHelp.library
         model.preferences.layout = .rows
         model.preferences.newClusterOptions = .ofTerminalSession
         model.showFailedStore()
