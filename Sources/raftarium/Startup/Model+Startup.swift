@@ -67,10 +67,12 @@ extension Model {
     /// Gives the model the built-in tour, lessons and counterexamples, in its language.
     mutating func offerLibrary() {
         let catalog: MessageCatalog = l10n.catalog
-        let tour: Session? = ScenarioLibrary.named(Scenario.tourName).flatMap {
-            try? SessionParser().parse(Array($0.text(in: catalog).utf8))
+        offerTour {
+            let script: Session? = ScenarioLibrary.named(Scenario.tourName).flatMap {
+                try? SessionParser().parse(Array($0.text(in: catalog).utf8))
+            }
+            return script.flatMap { Tour($0) }
         }
-        offer(tour: tour.flatMap { Tour($0) })
         offer(
             lessons: ScenarioLibrary.groups.map { group in
                 LessonGroup(

@@ -479,3 +479,7 @@ final class EchoingSource: SourcePane {
         return true
     }
 }
+
+extension Model {
+    mutating func offer(tour: Tour?) { offerTour { tour } }
+}

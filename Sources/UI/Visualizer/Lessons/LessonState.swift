@@ -22,9 +22,10 @@ package struct LessonState: Sendable {
     private(set) var longestCaptions = LongestCaptions()
     /// The goals of an exercise.
     var goals: [ExerciseGoal] = []
-    /// The running tour, and the one that `:tour` starts.
+    /// The running tour.
     var tour: Tour?
-    var offeredTour: Tour?
+    /// Reads the tour that `:tour` starts; nil if there is none.
+    var readTour: (@Sendable () -> Tour?)?
     /// The branch of the tour's latest page. The user has not made it, so it goes unnamed.
     var tourBranch: BranchID?
     /// The lessons that can be opened.

@@ -5,12 +5,15 @@ import TerminalUI
 
 /// Starts, follows and ends the tour.
 extension Model {
-    /// Sets the tour that `:tour` starts.
-    package mutating func offer(tour: Tour?) { lessonState.offeredTour = tour }
+    /// Sets the tour that `:tour` starts. It is read only then, so that the first frame needn't
+    /// wait for it.
+    package mutating func offerTour(_ read: @escaping @Sendable () -> Tour?) {
+        lessonState.readTour = read
+    }
 
     /// Begins the tour, with a cluster of its own.
     package mutating func startTour() {
-        guard let tour = lessonState.offeredTour else {
+        guard let readTour = lessonState.readTour, let tour = readTour() else {
             return showError(l10n.say("tour.thereIsNoTour"))
         }
         let isFresh = history.moves == 0 && history.branches.count == 1
@@ -26,7 +29,7 @@ extension Model {
         }
         lessonState.presentation = nil
         // `restart` may have replaced the model, so set the tour again.
-        lessonState.offeredTour = tour
+        lessonState.readTour = readTour
         lessonState.tour = tour
         beginLessonPictures()
         playback.isPlaying = false
@@ -35,7 +38,7 @@ extension Model {
 
     /// Continues the tour at a page, if this is the tour's cluster.
     mutating func resumeTour(at index: Int) {
-        guard let tour = lessonState.offeredTour, tour.steps.indices.contains(index),
+        guard let tour = lessonState.readTour?(), tour.steps.indices.contains(index),
             world.setup.nodeCount == tour.cluster.nodes
         else { return }
         lessonState.tour = tour

@@ -113,7 +113,7 @@ package struct Model: Sendable {
         (preferences, glyphs, searches) = (old.preferences, old.glyphs, old.searches)
         selection.pictures.inFreePlay = old.selection.pictures.inFreePlay
         input.commandHistory = old.input.commandHistory
-        lessonState.offeredTour = old.lessonState.offeredTour
+        lessonState.readTour = old.lessonState.readTour
         lessonState.catalog = old.lessonState.catalog
         l10n.listsSteps = old.l10n.listsSteps
         setCatalog(old.l10n.catalog)
