@@ -271,6 +271,23 @@ def test_link_opens_the_same_moment_and_replaces_no_session(page, host):
     assert page.saved_recordings()[1:] == [own]
 
 
+def test_link_and_download_omit_a_removed_caption(page: LiveBrowser, host: str, folder: Path):
+    page.open(f"{host}playground.html")
+    page.until_running()
+    for command in ("run 1s", "say Secret.", "unsay", "say Better."):
+        page.enter(command)
+    assert "Secret" in page.open_session()["recording"]
+    downloaded = page.download(folder).read_text()
+    page.open(copied_link(page))
+    for recording in (downloaded, page.open_session()["recording"]):
+        assert "Better" in recording and "Secret" not in recording
+
+
+def test_page_on_disk_has_the_help_in_itself(playground: LiveBrowser) -> None:
+    playground.press("?", *"arbiter")
+    playground.until_screen("Standard Raft has no witnesses")
+
+
 def test_long_run_is_offered_as_a_download(page, host, folder):
     marks = "".join(f'mark "{hash(str(number))}"\n' for number in range(1500))
     page.open(f"{host}playground.html")

@@ -13,6 +13,8 @@ pytestmark = pytest.mark.usefixtures("page_engine")
 LAPTOP, PHONE = (1280, 800), (390, 800)
 LESSONS, EXERCISES = 16, 9
 SIZE_LIMIT = 16_000_000
+# Only the help's articles have the answer.
+QUESTION, ANSWER = "arbiter", "Standard Raft has no witnesses"
 # What is left of such a screen inside a browser.
 SMALL_LAPTOP = (1366, 650)
 OWN = '# Summary: Mine <b>only\nraftarium 1\ncluster nodes=3\nrun 1s\nsay "A leader."\n'
@@ -57,6 +59,59 @@ def test_default_site_is_light(site):
     assert sum(file.stat().st_size for file in site.iterdir()) < SIZE_LIMIT
 
 
+def parts_requested(page: LiveBrowser) -> list[str]:
+    return re.findall(r"engine-(\w+)\.js", " ".join(page.requests))
+
+
+@pytest.mark.parametrize("is_served", [True, False], ids=["server", "disk"])
+def test_help_loads_on_first_use_and_keys_keep_their_order(
+    page: LiveBrowser, site: Path, host: str, is_served: bool
+) -> None:
+    page.open(f"{host}playground.html" if is_served else f"file://{site}/playground.html")
+    page.until_running()
+    page.enter("crash n1")
+    assert parts_requested(page) == ["core"]
+    page.press("?", *QUESTION)
+    page.until_screen(QUESTION)
+    page.until_screen(ANSWER)
+    assert parts_requested(page) == ["core", "help"]
+
+
+def test_help_that_fails_to_load_loses_nothing_and_is_tried_again(
+    page: LiveBrowser, host: str
+) -> None:
+    page.open(f"{host}playground.html")
+    page.until_running()
+    page.call("Network.setBlockedURLs", urls=["*engine-help.js*"])
+    page.press("?", *QUESTION[:-1])
+    page.until_screen(QUESTION[:-1])
+    page.until_text("#notice", "engine-help.js")
+    page.call("Network.setBlockedURLs", urls=[])
+    page.errors = []
+    page.press(QUESTION[-1])
+    page.until_screen(ANSWER)
+    assert page.text("#notice") == ""
+
+
+def test_a_language_loads_only_if_it_is_shown(page: LiveBrowser, site: Path) -> None:
+    page.call("Emulation.setUserAgentOverride", userAgent="test", acceptLanguage="zh-CN")
+    try:
+        page.open(f"file://{site}/playground.html")
+        page.until_screen("帮助")
+    finally:
+        page.call("Emulation.setUserAgentOverride", userAgent="")
+    assert parts_requested(page) == ["core", "zh"]
+
+
+def test_the_playground_says_that_it_is_loading(page: LiveBrowser, host: str) -> None:
+    page.call("Fetch.enable", patterns=[{"urlPattern": "*engine-core.js*"}])
+    page.open(f"{host}playground.html")
+    page.until_text("#notice", "Loading")
+    page.call("Fetch.disable")
+    page.until_running()
+    assert page.text("#notice") == ""
+
+
 def test_index_leads_with_the_playground_and_links_lead_through_every_page(page, host):
     page.resize(*PHONE)
     page.open(f"{host}index.html")
@@ -72,7 +127,7 @@ def test_index_leads_with_the_playground_and_links_lead_through_every_page(page,
         assert page.run("root.scrollWidth <= innerWidth"), address
         assert page.run("document.querySelector('meta[name=description]').content"), address
         page.follow("#heading a" if address == listed[-1] else "#text [rel=next]")
-    assert not [request for request in page.requests if "engine.js" in request]
+    assert not [request for request in page.requests if "engine-" in request]
     page.follow("nav a")
     page.until_running()
 
@@ -105,7 +160,7 @@ def test_downloaded_solution_is_accepted_and_marked(page, site, program, folder,
 def test_missing_engine_is_reported_and_the_article_stays(browser, site, folder):
     browser.open(f"file://{shutil.copy(site / 'a-partition.html', folder)}")
     browser.click("#take")
-    browser.until_text("#notice", "engine.js")
+    browser.until_text("#notice", "engine-core.js")
     browser.click("#leave")
     assert browser.run("$('screen').hidden && !$('article').inert")
     browser.requests, browser.errors = [], []
@@ -148,7 +203,7 @@ def test_language_file_sets_the_title_and_gives_the_engine_a_new_address(program
     program.output("export", "split-vote", "--site", folder / "site", "--language", words)
     assert "<h1>CS 244</h1>" in (folder / "site" / "index.html").read_text()
     old, new = (
-        re.search(r"engine\.js\?\w+", (place / "split-vote.html").read_text())[0]
+        re.search(r'"version":"\w+"', (place / "split-vote.html").read_text())[0]
         for place in (site, folder / "site")
     )
     assert old != new

@@ -204,7 +204,7 @@ struct ArticleTests {
             branch "better" from "main" at 4
             @4 crash n2
             """)
-        let live = LivePage(engine: PageEngineFile(module: ""), lesson: nil)
+        let live = LivePage(engine: PageEngineFile(parts: []), lesson: nil)
         let page = PageData.make(script, span: script.whole, name: "", live: live)
         #expect(page.json.contains("\"@4 crash n2\"]]}") && !page.json.contains("blunder"))
         #expect(page.article?.contains("take over") == true)

@@ -4,7 +4,10 @@
 const struct EmbeddedFile embedded_languages[] = {
 #define PATH "../Languages/en.toml"
 #include "File.h"
+// The browser engine loads the others when they are needed.
+#if __STDC_HOSTED__
 #define PATH "../Languages/zh.toml"
 #include "File.h"
+#endif
     {0},
 };

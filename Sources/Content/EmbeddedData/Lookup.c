@@ -3,6 +3,9 @@
 // The browser engine has no C library, and so no headers.
 #if __STDC_HOSTED__
 #include <stdio.h>
+#else
+// The page has the files that are not in the module. A file that it can't load is empty.
+__attribute__((import_module("host"), import_name("file"))) const char *host_file(const char *path);
 #endif
 
 #include "Lists.h"
@@ -33,6 +36,8 @@ const char *embedded_text(const char *path) {
     }
 #if __STDC_HOSTED__
     fprintf(stderr, "%s is not among the embedded files\n", path);
-#endif
     __builtin_trap();
+#else
+    return host_file(path);
+#endif
 }

@@ -54,6 +54,8 @@ const struct EmbeddedFile embedded_page[] = {
 #include "File.h"
 #define PATH "../../Export/Page/Screen/linear.js"
 #include "File.h"
+#define PATH "../../Export/Page/Screen/parts.js"
+#include "File.h"
 #define PATH "../../Export/Page/Screen/playground.html"
 #include "File.h"
 #define PATH "../../Export/Page/Screen/pointer.js"

@@ -123,7 +123,10 @@ size_t strlen(const char *text) {
     return length;
 }
 
-int strcmp(const char *one, const char *other) { return memcmp(one, other, strlen(other) + 1); }
+int strcmp(const char *one, const char *other) {
+    while (*one && *one == *other) one++, other++;
+    return (unsigned char)*one - (unsigned char)*other;
+}
 
 char *strstr(const char *text, const char *part) {
     for (size_t length = strlen(part); *text; text++) {
@@ -134,6 +137,8 @@ char *strstr(const char *text, const char *part) {
 
 // The screen reads neither of these lists.
 const struct EmbeddedFile embedded_adapters[1], embedded_page[1];
+// The page loads the files of these lists.
+const struct EmbeddedFile embedded_help[1], embedded_manual[1];
 
 // This rounds twice, which is exact enough for a stride over the screen.
 double fma(double a, double b, double c) { return a * b + c; }

@@ -3,17 +3,34 @@ import RaftSim
 import TerminalUI
 
 /// The browser engine with its language and its theme, for one page or for a whole site.
+///
+/// Each of its parts becomes a script, which `parts.js` receives.
 package struct PageEngineFile {
-    static let name = "engine.js"
+    /// The module, which is named `core`, or the files of the help or of a language.
+    package struct Part {
+        let name: String
+        /// Compressed with gzip and encoded in Base64.
+        let packed: String
 
-    private let module: String
+        package init(name: String, packed: String) {
+            self.name = name
+            self.packed = packed
+        }
+    }
+
+    package static let coreName = "core"
+    /// The files by which a site's pages are live. Pages of earlier exports load the second one,
+    /// and couldn't run a newer module, so an export leaves it as it is.
+    static let names: [String] = [fileName(of: coreName), "engine.js"]
+
+    private let parts: [Part]
     /// The requests that the module gets before it opens anything.
     private var setup: [[String]] = []
-    /// Its file beside the pages; nil if each page contains it.
-    private var address: String?
+    /// Identifies its files beside the pages; nil if each page contains it.
+    private var version: String?
 
-    /// - Parameter module: the WebAssembly module, compressed with gzip and encoded in Base64.
-    package init(module: String) { self.module = module }
+    /// - Parameter parts: the core comes first.
+    package init(parts: [Part]) { self.parts = parts }
 
     /// The module has the built-in languages and themes. Of any other theme, it only learns whether
     /// that is light or dark.
@@ -31,29 +48,47 @@ package struct PageEngineFile {
         return engine
     }
 
-    /// The same engine for pages that load it from `script`, and only when a reader needs it.
+    /// The same engine for pages that load it from `files`, and only when a reader needs it.
     var shared: PageEngineFile {
         var digest = Digest()
-        digest.add(Array(script.utf8))
+        for file in files { digest.add(Array(file.text.utf8)) }
         var engine = self
-        // The query keeps a browser from using the cached file of an earlier export.
-        engine.address = "\(Self.name)?\(String(digest.bits, radix: 16))"
+        engine.version = String(digest.bits, radix: 16)
         return engine
     }
 
-    var isShared: Bool { address != nil }
+    var isShared: Bool { version != nil }
 
-    /// A page on disk may not fetch a file, but it may load a script.
-    var script: String { "window.sharedEngine = \(JSONText.object(writeContents));\n" }
-
-    func write(to json: inout JSONText) {
-        if let address { json.field("file", address) } else { writeContents(to: &json) }
+    var files: [(name: String, text: String)] {
+        parts.map { (Self.fileName(of: $0.name), script(of: $0)) }
     }
 
-    private func writeContents(to json: inout JSONText) {
-        json.array("setup", of: setup) { json, request in
-            json.array { json in request.forEach { json.value($0) } }
+    /// The HTML for the very end of a page, so that the rest of the page needn't wait for it.
+    var elements: String {
+        isShared ? "" : parts.map { "<script>\(script(of: $0))</script>\n" }.joined()
+    }
+
+    func write(to json: inout JSONText) {
+        if let version { json.field("version", version) }
+    }
+
+    private static func fileName(of part: String) -> String { "engine-\(part).js" }
+
+    private func script(of part: Part) -> String {
+        let fields: String = JSONText.object { json in
+            if part.name == Self.coreName { writeSetup(to: &json) }
         }
-        json.field("engine", raw: "\"\(module)\"")
+        let holder = "() => {/*!\(part.packed)*/}"
+        return "receivePart(\"\(part.name)\", \(HTMLPage.inScript(fields)), \(holder));\n"
+    }
+
+    private func writeSetup(to json: inout JSONText) {
+        json.array("setup", of: setup) { json, request in
+            json.array { json in
+                for word in request { json.value(word) }
+            }
+        }
+        let languages: [String] = parts.map(\.name).filter(BuiltInLanguages.codes.contains)
+        json.array("languages", of: languages) { $0.value($1) }
     }
 }

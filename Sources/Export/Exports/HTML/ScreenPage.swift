@@ -61,7 +61,7 @@ package enum ScreenPage {
         -> [HTMLPage.Part]
     {
         guard let engine else {
-            return [("screen", ""), ("screenStyle", ""), ("engineAllowed", "")]
+            return [("screen", ""), ("screenStyle", ""), ("engineAllowed", ""), ("engine", "")]
         }
         let source: String = HTMLPage.file("Screen/worker.js")
         let worker = "<script type=\"text/plain\" id=\"worker\">\n\(source)</script>\n"
@@ -69,14 +69,15 @@ package enum ScreenPage {
             ("screen", markup(in: catalog, links: links) + worker),
             ("screenStyle", HTMLPage.file("Screen/screen.css")),
             ("engineAllowed", policy(for: engine)),
+            ("engine", engine.elements),
         ]
     }
 
     static var script: String {
         [
-            "program.js", "glyphs.js", "canvas.js", "keyboard.js", "pointer.js", "storage.js",
-            "sessions.js", "sharing.js", "terminal.js", "linear.js", "screen.js", "toolbar.js",
-            "clipboard.js", "entry.js",
+            "parts.js", "program.js", "glyphs.js", "canvas.js", "keyboard.js", "pointer.js",
+            "storage.js", "sessions.js", "sharing.js", "terminal.js", "linear.js", "screen.js",
+            "toolbar.js", "clipboard.js", "entry.js",
         ].map { HTMLPage.file("Screen/\($0)") }.joined(separator: "\n")
     }
 

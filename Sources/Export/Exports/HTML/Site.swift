@@ -82,7 +82,7 @@ package struct Site {
 
     package var files: [(name: String, text: String)] {
         var files: [(String, String)] = pages.indices.map { (fileNames[$0], html(ofPage: $0)) }
-        if let engine { files.append((PageEngineFile.name, engine.script)) }
+        if let engine { files += engine.files.map { ($0.name, $0.text) } }
         if let engine, hasPlayground { files.append((Site.playgroundName, playground(engine))) }
         return files + [(Site.indexName, index)]
     }

@@ -26,7 +26,7 @@ package struct SiteContents {
     package init(index: String, exists: (String) -> Bool) {
         let lines: [Substring] = index.split(whereSeparator: \.isNewline)
         guard lines.contains("<header>"), lines.contains("<main>") else { return }
-        hasEngine = exists(PageEngineFile.name)
+        hasEngine = PageEngineFile.names.contains(where: exists)
         var section: String?
         var lesson: String?
         var link: (fileName: String, title: String)?

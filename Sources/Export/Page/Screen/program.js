@@ -25,76 +25,55 @@
  * @property {boolean} [hasQuit]
  */
 
-/**
- * What PageEngineFile.swift writes: the module or its file, and the requests that set its
- * language and its theme.
- * @typedef {{file?: string, language?: string, engine: string, setup: ProgramRequest[]}} EngineFile
- * @typedef {{module: WebAssembly.Module, setup: ProgramRequest[]}} CompiledEngine
- */
-
-/**
- * @param {string} base64 Of bytes that gzip has compressed.
- * @param {string} type The media type of the result.
- */
-function unpack(base64, type) {
-  const text = atob(base64);
-  const bytes = new Uint8Array(text.length);
-  for (let index = 0; index < text.length; index++) bytes[index] = text.charCodeAt(index);
-  const stream = new Response(bytes).body?.pipeThrough(new DecompressionStream('gzip'));
-  return new Response(stream, { headers: { 'Content-Type': type } });
-}
-
-/**
- * The engine of a site is a script, because a page on disk may load scripts but not fetch files.
- * @param {string} src
- * @returns {Promise<EngineFile>}
- */
-function loadSharedEngine(src) {
-  return new Promise((resolve, reject) => {
-    const script = element('script', { src });
-    script.addEventListener('load', () => resolve(Reflect.get(window, 'sharedEngine')));
-    script.addEventListener('error', reject);
-    document.head.append(script);
-  });
-}
-
-/**
- * @param {EngineFile} source
- * @returns {Promise<CompiledEngine>}
- */
-async function compileEngine(source) {
-  const { engine, setup } = source.file ? await loadSharedEngine(source.file) : source;
-  const module = await WebAssembly.compileStreaming(unpack(engine, 'application/wasm'));
-  return { module, setup: source.language ? [...setup, ['language', source.language]] : setup };
-}
-
 const WORKER_ADDRESS = URL.createObjectURL(new Blob([$('worker').textContent], { type: 'text/javascript' }));
+
+const helpLoader = new HelpLoader();
 
 class Program {
   /** @param {CompiledEngine} engine */
-  constructor({ module, setup }) {
+  constructor({ module, files, setup }) {
     this.worker = new Worker(WORKER_ADDRESS);
     /** @type {((replies: unknown[] | null) => void)[]} One for each unanswered call of `ask`. */
     this.waiting = [];
     /** @type {(output: ScreenOutput) => void} */
     this.onOutput = () => {};
+    /** Whether the present requests have had to wait for the help. */
+    this.hasNeededHelp = false;
     this.worker.addEventListener('message', ({ data: message }) => {
-      if ('replies' in message) this.waiting.shift()?.(message.replies);
+      if ('replies' in message) this.receive(message.replies);
+      else if ('needsHelp' in message) this.supplyHelp();
       else this.onOutput(message);
     });
     this.worker.addEventListener('error', () => this.stop());
-    this.ask(setup, module);
+    this.worker.postMessage({ module, files });
+    this.ask(setup);
+  }
+
+  /** @param {unknown[] | null} replies */
+  receive(replies) {
+    this.hasNeededHelp = false;
+    this.waiting.shift()?.(replies);
+  }
+
+  async supplyHelp() {
+    this.hasNeededHelp = true;
+    this.worker.postMessage({ files: await helpLoader.load() });
+  }
+
+  /** Lets the present requests go on without the help. */
+  stopWaitingForHelp() {
+    this.hasNeededHelp = false;
+    helpLoader.giveUp();
   }
 
   get isBusy() { return this.waiting.length > 0; }
 
   /**
    * @param {ProgramRequest[]} requests
-   * @param {WebAssembly.Module} [module] Only for the first call.
    * @returns {Promise<unknown[] | null>} A reply to each; null if the program has stopped.
    */
-  ask(requests, module) {
-    this.worker.postMessage({ module, requests });
+  ask(requests) {
+    this.worker.postMessage({ requests });
     return new Promise((resolve) => this.waiting.push(resolve));
   }
 

@@ -64,14 +64,18 @@ class LiveScreen {
     }
   }
 
-  /** @type {(opening: Opening, attempt: {program?: Program}) => Promise<void>} */
-  async start({ kind, text, moment = '', lesson = '', digest, origin }, attempt) {
-    this.engine ??= compileEngine(data.live);
-    const engine = await this.engine.catch((error) => {
+  loadEngine() {
+    this.engine ??= compileEngine().catch((error) => {
       // The network may be back for the next attempt.
       this.engine = null;
       throw error;
     });
+    return this.engine;
+  }
+
+  /** @type {(opening: Opening, attempt: {program?: Program}) => Promise<void>} */
+  async start({ kind, text, moment = '', lesson = '', digest, origin }, attempt) {
+    const engine = await this.loadEngine();
     if (this.attempt !== attempt) return;
     const program = attempt.program = new Program(engine);
     await this.display.learnShapes(program);
@@ -81,7 +85,8 @@ class LiveScreen {
     const view = this.linear.isChosen ? 'linear' : 'screen';
     const isForeign = kind === 'script' && !digest;
     const watchdog = isForeign ? setTimeout(() => program.stop(), LONGEST_OPENING) : undefined;
-    const state = await program.stateAfter([...this.surroundings(), ['open', view, kind, text, moment, lesson]]);
+    const surroundings = this.surroundings();
+    const state = await program.stateAfter([...surroundings, ['open', view, kind, text, moment, lesson]]);
     clearTimeout(watchdog);
     const mayBeTheMoment = state?.problem && kind === 'saved' && moment !== 'end';
     if (mayBeTheMoment) {
@@ -94,6 +99,8 @@ class LiveScreen {
     attempt.program = undefined;
     this.run(program, state, origin);
     outputs.forEach(program.onOutput);
+    // The window may have changed while the program was opening.
+    if (`${this.surroundings()}` !== `${surroundings}`) this.adapt();
   }
 
   /** @type {(program: Program, state: ProgramState, origin: Partial<SavedSession>) => void} */
@@ -108,8 +115,6 @@ class LiveScreen {
       onStop: (notice) => this.recover(notice),
     });
     this.loop.follow({ ...state, recorded: [] }, true);
-    // The window may have changed while the program was opening.
-    this.adapt();
   }
 
   /** @param {string} notice */

@@ -56,9 +56,15 @@ class TerminalLoop {
     else if (isEscape) this.cancelIfStillBusy();
   }
 
-  /** A busy worker can't receive a key, so the only way to stop its command is to end it. */
   cancelIfStillBusy() {
-    this.cancelTimer ||= setTimeout(() => this.fail(say('canceled')), CANCEL_DELAY);
+    this.cancelTimer ||= setTimeout(() => this.cancel(), CANCEL_DELAY);
+  }
+
+  /** A busy worker can't receive a key, so the only way to stop its command is to end it. */
+  cancel() {
+    this.cancelTimer = 0;
+    if (this.program.hasNeededHelp) this.program.stopWaitingForHelp();
+    else this.fail(say('canceled'));
   }
 
   /**
