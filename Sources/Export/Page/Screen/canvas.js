@@ -26,6 +26,12 @@ const CELL_BASELINE = 0.74;
 /** @param {number} color */
 const cssColor = (color) => `#${color.toString(16).padStart(6, '0')}`;
 
+/** Whether a cell needs no drawing on an empty canvas. @type {(character: number, flags: number) => boolean} */
+function isTransparent(character, flags) {
+  const isBlank = character === 0x20 && !(flags & CELL_FLAGS.underlined);
+  return isBlank && Boolean(flags & CELL_FLAGS.clear);
+}
+
 class ScreenCanvas {
   /** @param {HTMLCanvasElement} canvas */
   constructor(canvas) {
@@ -137,7 +143,10 @@ class ScreenCanvas {
   paint(frame, previous) {
     const { cells, columns, rows, cursor, clusters } = frame;
     const old = previous?.columns === columns && previous.rows === rows ? previous : null;
+    if (!old) this.pen.clearRect(0, 0, this.canvas.width, this.canvas.height);
     for (let index = 0, at = 0; at < cells.length; index++, at += 4) {
+      // Most cells of a frame show nothing but the outlines behind them.
+      if (!old && index !== cursor && !clusters?.[index] && isTransparent(cells[at], cells[at + 3])) continue;
       const hasSameText = old?.cells[at] === cells[at] && old.cells[at + 3] === cells[at + 3];
       const isSame = hasSameText && old.cells[at + 1] === cells[at + 1] && old.cells[at + 2] === cells[at + 2];
       const cluster = clusters?.[index];
