@@ -41,6 +41,9 @@ function buttonFor(label, onClick) {
   return button;
 }
 
+/** @param {(string | undefined)[]} lines */
+const showNotices = (...lines) => showNotice(lines.filter(Boolean).join('\n'));
+
 class Toolbar {
   /** @param {LiveScreen} screen */
   constructor(screen) {
@@ -87,17 +90,37 @@ class Toolbar {
     return loop.sessions.current;
   }
 
+  /**
+   * A session without the captions that its author took back. If the engine can't tell which those
+   * are, the recording stays whole, and comes with a warning.
+   * @param {SavedSession} session
+   * @returns {Promise<SavedSession & {warning?: string}>}
+   */
+  async copyOf(session) {
+    // The session goes on meanwhile, and its own program may be busy.
+    const whole = { ...session };
+    const engine = await this.screen.loadEngine().catch(() => null);
+    const program = engine && new Program(engine);
+    const replies = await program?.ask([['copy', whole.recording]]);
+    program?.stop();
+    const recording = /** @type {{text?: string} | undefined} */ (replies?.[0])?.text;
+    return recording ? { ...whole, recording } : { ...whole, warning: say('keepsRemovedCaptions') };
+  }
+
   async link() {
     const session = await this.completedSession();
     if (!this.screen.loop?.state?.mayLink) throw new Refusal(say('noLinkToCode'));
-    const link = await linkTo(session);
-    if (!link) throw new Refusal(say('linkTooLong'));
-    return link;
+    const copy = await this.copyOf(session);
+    const address = await linkTo(copy);
+    if (!address) throw new Refusal(say('linkTooLong'));
+    return { address, warning: copy.warning };
   }
 
   async copyLink() {
     try {
-      if (await copyText(this.link())) showNotice(say('linkCopied'));
+      const link = this.link();
+      const isCopied = await copyText(link.then(({ address }) => address));
+      showNotices(isCopied ? say('linkCopied') : '', (await link).warning);
     } catch (refusal) {
       showNotice(/** @type {Refusal} */ (refusal).message);
     }
@@ -105,13 +128,24 @@ class Toolbar {
 
   async download() {
     try {
-      const session = await this.completedSession();
+      const session = await this.copyOf(await this.completedSession());
       const file = download(session);
       const isUnsolved = this.screen.loop?.state?.hasGoals && !session.isSolved;
-      showNotice(isUnsolved ? say('unsolved', { file }) : say('downloaded', { file }));
+      showNotices(isUnsolved ? say('unsolved', { file }) : say('downloaded', { file }), session.warning);
     } catch (refusal) {
       showNotice(/** @type {Refusal} */ (refusal).message);
     }
+  }
+
+  /** @param {SavedSession} session */
+  async downloadSaved(session) {
+    if (!session.recording) {
+      download({ ...session, recording: commandsOf(session) });
+      return;
+    }
+    const copy = await this.copyOf(session);
+    download(copy);
+    showNotices(copy.warning);
   }
 
   toggleLinearMode() {
@@ -133,7 +167,7 @@ class Toolbar {
   rowOf(session) {
     const { key, title, lesson, path, savedAt = Date.now(), isSolved, recording } = session;
     const name = `${title ?? lesson ?? path?.split('/').at(-1) ?? say('untitledSession')}`;
-    const save = () => download({ ...session, recording: recording ?? commandsOf(session) });
+    const save = () => this.downloadSaved(session);
     const open = () => {
       menuDialog.close();
       // It may have gone on since the list was made.
