@@ -112,7 +112,7 @@ struct LogQuestionTests {
             "10 11 12\nS1: 1 1 2\nS2: 1 1\nS3: 1", "Log index: 1 2 3 | 1 1 2 | 1 1 | 1",
             "[1][1][2] | [1][1] | [1]", "R0 | 1 1 2\nR1 | 1 1\nR2 | 1",
             "S1: |1|1|2|\nS2: |1|1|\nS3: |1|", "S1 | 1 1 2; S2 | 1 1; S3 | 1",
-            "S1 1 1 2\nS2 1 1\nS3 1\n   1 2 3", "1 2\nS1: 1 1 2\nS2: 1 1\nS3: 1",
+            "S1 1 1 2\nS2 1 1\nS3 1\n   1 2 3",
             "idx 1 2 3\n1 1 2\n1 1\n1", "索引：1 2 3\n甲：1、1、2\n乙：1\u{3000}1\n丙：1",
             "1) 1 1 2\n2) 1 1\n3) 1", "1. S1: 1 1 2\n2. S2: 1 1\n3. S3: 1",
             "(1) 1 1 2\n(2) 1 1\n(3) 1", "T1 T1 T2 | T1 T1 | T1", "T1 1 1 2\nT2 1 1\nT3 1",
@@ -139,6 +139,8 @@ struct LogQuestionTests {
             "| index | S1 | S2 |\n|---|---|---|\n| 1 | 1 | 1 |\n| 2 | 1 | 1 |",
             "S1 | 3 | 1 1 2\nS2 | 3 | 1", "S1\t1\t\t2\nS2\t1", "Figure 7\nS1: 1\nS2: 1",
             "S1: 1 1\nS2: 1\nnextIndex: 3 3", "S1: 1 1 1\n2 3\nS2: 1", "S1 (T3): 1 1\nS2: 1",
+            "1\nS2: 1 1\nS3: 1 1", "S1: 1(1) 2(2)\nS2: 1(1)",
+            "| Member | 1 | 2 |\n|---|---|---|\n| Leader | 1 | 1 |\n| Follower | 1 | |",
         ])
     func unclearForms(text: String) {
         let refusal = #expect(throws: GivenLogs.Refusal.self) { try GivenLogs(text) }

@@ -36,6 +36,8 @@ struct LinearLoop {
         }
     }
 
+    var hasUserCaptions: Bool { app.model.hasUserCaptions }
+
     mutating func run() {
         emit(app.open())
         while !app.isOver {
@@ -139,7 +141,8 @@ struct LinearOptions: ParsableArguments {
             printError(warning)
         } else if model.runner.isRecorded, recorder.hasWritten {
             printOut(say("cli.linear.recorded", ["file": recorder.url.path]))
-            for line in recorder.exportAdvice(hasCaptions: false) { printOut(line) }
+            let advice: [String] = recorder.exportAdvice(hasCaptions: loop.hasUserCaptions)
+            for line in advice { printOut(line) }
         }
     }
 }

@@ -131,10 +131,14 @@ final class Recorder {
     /// The export commands to print on exit: for the chosen file, and for the current one if the
     /// user has captioned it.
     func exportAdvice(hasCaptions: Bool) -> [String] {
-        let captioned: RecordingFile? = hasCaptions && file !== chosen ? file : nil
-        return [chosen, captioned].compactMap(\.self).map {
-            say("cli.look.publish", ["file": $0.url.path.shellQuoted])
+        var lines: [String] = []
+        if hasCaptions || file === chosen {
+            lines.append(say("cli.look.publish", ["file": url.path.shellQuoted]))
         }
+        if let chosen, chosen !== file {
+            lines.append(say("cli.look.publishEarlier", ["file": chosen.url.path.shellQuoted]))
+        }
+        return lines
     }
 
     /// Says where the recording continues, if not in the file that the user expects.

@@ -350,7 +350,11 @@ struct ExportCommand: ParsableCommand, ValidatedCommand {
                 try Walkthrough(source.session, limits: source.limits)
             }
         } catch {
-            throw reportFailure(error.reason, in: source.name, line: error.line)
+            let status: ExitCode = reportFailure(error.reason, in: source.name, line: error.line)
+            if let name = rules?.rawValue {
+                printError(say("cli.export.failsUnderRules", ["file": source.name, "rules": name]))
+            }
+            throw status
         }
         if live != nil, walkthrough.runner.history?.world.isObserved == true {
             throw reportError(say("cli.export.onlyWatched", ["file": source.name]))
