@@ -32,7 +32,7 @@ package struct PageEngineFile {
     /// - Parameter parts: the core comes first.
     package init(parts: [Part]) { self.parts = parts }
 
-    /// The module has the built-in languages and themes. Of any other theme, it only learns whether
+    /// The engine has the built-in languages and themes. Of any other theme, it only learns whether
     /// that is light or dark.
     package func using(_ catalog: MessageCatalog, theme: String?) -> PageEngineFile {
         var engine = self
