@@ -244,7 +244,7 @@ struct ArticleTests {
             "language", "title", "colors", "articleStyle", "articleMedia", "playerStyle",
             "playerMedia", "article", "data", "script", "engineAllowed", "authorLanguage",
             "navigation", "contents", "introduction", "diagramStyle", "heading", "screen",
-            "screenStyle", "links", "worker",
+            "screenStyle", "links", "worker", "engine",
         ]
         let inSwift: Set = [
             "node", "log", "cell", "answer", "task", "taskWithin", "fields", "timeoutIn",
