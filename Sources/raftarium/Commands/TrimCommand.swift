@@ -48,7 +48,7 @@ struct TrimCommand: ParsableCommand {
         -> Session
     {
         let session: Session = try SessionParser(file: source.name)
-            .parse(RecordingCopy(source).bytes)
+            .parse(source.copyOfRecording().bytes)
         do {
             return try session.trimmed(from: first, to: last)
         } catch {
