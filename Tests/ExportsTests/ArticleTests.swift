@@ -236,7 +236,7 @@ struct ArticleTests {
         for file in try FileManager.default.subpathsOfDirectory(atPath: page.path)
         where file.contains(".") {
             let text = try String(contentsOf: page.appendingPathComponent(file), encoding: .utf8)
-            let calls = text.matches(of: /say\('([a-zA-Z]+)'/).map { String($0.output.1) }
+            let calls = text.matches(of: /say\('([a-zA-Z0-9]+)'/).map { String($0.output.1) }
             let places = text.matches(of: /\{\{([a-zA-Z]+)\}\}/).map { String($0.output.1) }
             used.formUnion(calls + places)
         }

@@ -28,6 +28,7 @@ struct HardCodedTextTests {
         ("raftarium/IO/SignedText.swift", "<!--", "a comment that later exports read"),
         ("Visualizer/Authoring/PageOutline.swift", "", "frozen text that is only hashed"),
         ("Exports/HTML/HTMLPage.swift", "", "style sheets"),
+        ("Exports/HTML/PageEngineFile.swift", "<script>", "tags"),
         ("Exports/HTML/ScreenPage.swift", "", "a security policy"),
         ("Exports/HTML/PageStyle.swift", "", "style sheets"),
         ("Exports/HTML/SceneTable.swift", "solid applied", "names of CSS classes"),

@@ -207,7 +207,7 @@ struct HelpCommandTests {
     @Test(
         "the pages for users are searched too, paragraph by paragraph",
         arguments: [
-            ("explain exits with code 0", "even if it finds a violation"),
+            ("explain detects lost lines from rotation", "at most suspicious"),
             ("the recording folder is read-only", "\"not recorded\""),
             ("contrast of the themes", "7:1"),
         ])

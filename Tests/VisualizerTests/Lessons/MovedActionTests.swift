@@ -55,7 +55,7 @@ struct MovedActionTests {
         move("=(", in: &model)
         #expect(model.input.notice?.text.contains("type :move") == true)
         move("k(", in: &model)
-        #expect(model.input.notice?.text.contains("directly follows crash n1") == true)
+        #expect(model.input.notice?.text.contains("directly follows 'crash n1'") == true)
         #expect(model.history.branches.count == 1)
     }
 
