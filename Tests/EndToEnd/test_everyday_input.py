@@ -308,6 +308,9 @@ def test_linear_mode_on_a_terminal_reads_pasted_logs_as_a_whole(program, folder,
         terminal.until(b"Now:")
         terminal.send("logs S1: 1 2\nS2: 1 2\nS3: 1\nS4: 1\nS5: 1 3" + last_newline)
         terminal.read(quiet=0.5)
-        terminal.send("nodes\n" if last_newline else "\nnodes\n")
+        if not last_newline:
+            terminal.send("\n")
+        terminal.until(b"These logs can occur")
+        terminal.send("nodes\n")
         terminal.until(b"Node S5")
         assert b"Error" not in terminal.output
