@@ -59,11 +59,13 @@ extension PromptQuery {
             "logs TERM… | TERM… [leader=NODE] [term=N] [commit=N] [down=NODES]",
             example: "logs 1 1 4 | 1 1 | 1 2 2"
         ) { model, arguments in
-            guard !arguments.words.isEmpty else { return false }
+            // A pasted table may have tabs and line breaks, but no space between words.
+            let logs = String(arguments.line.after(words: 1))
+            guard !logs.allSatisfy(\.isWhitespace) else { return false }
             let refusal: String? =
                 model.world.isObserved
                 ? model.l10n.say("logs.notSimulated")
-                : model.start(fromLogs: String(arguments.line.after(words: 1)))
+                : model.start(fromLogs: logs)
             if let refusal { model.showError(refusal) }
             return true
         },
