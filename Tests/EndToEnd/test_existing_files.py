@@ -168,6 +168,6 @@ def test_a_new_cluster_does_not_empty_a_resumed_script(program: Program, folder:
 
 
 def test_fmt_keeps_a_last_line_that_it_leaves_out(program: Program, folder: Path) -> None:
-    text = "raftarium 1\n# recorded by raftarium 0.4\ncluster   nodes=3\ncrash n1"
+    text = "raftarium 1\n# recorded by raftarium 0.4\ncluster   nodes=3\n@0 crash n1"
     program.output("fmt", "--write", write(folder / "a.raft", text))
     assert (folder / "a.raft.bak").read_text() == text

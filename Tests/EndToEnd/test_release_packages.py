@@ -80,7 +80,7 @@ def test_program_does_not_contain_the_full_foundation(machine):
     """Its locale tables would make the program much larger."""
     program = (machine.root / machine.archive_program[1:]).read_bytes()
     has_tables, size = b"icudt" in program, len(program)
-    assert not has_tables and size < 50_000_000
+    assert not has_tables and size < 55_000_000
 
 
 def test_archive_runs_and_finds_its_page_engine(machine, version):

@@ -114,7 +114,8 @@ struct CommandTranslator: Localizing {
             let span = Duration.milliseconds(limit)
             throw Refusal(reason: say("live.tooFar", ["span": span]), isOverLimit: true)
         }
-        let (all, most) = (max(milliseconds, 1), ScheduleParser.longestWait)
+        let all = max(milliseconds, 1)
+        let most = ScheduleParser.longestWait
         return stride(from: 0, to: all, by: most).map {
             .run(milliseconds: min(most, all - $0), among: [])
         }
