@@ -255,7 +255,12 @@ extension History {
     public static let recalledMoves = windowMoves / 4
     /// Moves between two copies near the cursor; fewer while going back, because a user who steps
     /// back once is likely to do so again.
-    private var recentInterval: Int { isGoingBack ? 64 : 256 }
+    private var recentInterval: Int {
+        if isGoingBack { return 64 }
+        // A copy takes time for each message in flight, and those pile up at a frozen node.
+        return max(256, world.network.inFlightCount / 2)
+    }
+
     private static let recentLimit = 16
 
     var checkpoint: Checkpoint { Checkpoint(_world, inputs: inputs) }
