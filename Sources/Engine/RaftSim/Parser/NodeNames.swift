@@ -7,7 +7,7 @@ import RaftCore
 /// parser treats an ID there differently from a word that is none. In `propose S1 put x S2`, the
 /// first name does, because `propose __` is an error. The second is a value, and stays as it is.
 package struct NodeNames: Sendable {
-    /// What a text is.
+    /// What kind of input is read.
     package enum Form: Sendable {
         /// A line of script.
         case line
@@ -17,7 +17,7 @@ package struct NodeNames: Sendable {
         case words
     }
 
-    /// A part of a text: a word that may stand for a node, or what is between two such words.
+    /// A part of the input: a word that may stand for a node, or what is between two such words.
     private struct Piece {
         let text: Substring
         var node: NodeID?
@@ -52,7 +52,7 @@ package struct NodeNames: Sendable {
         }.joined()
     }
 
-    /// Splits a text. Only the pieces at which its form has a node get one.
+    /// Splits the input. Only the pieces at which its form has a node get one.
     private func pieces(of text: String, as form: Form, _ spellings: [(text: String, node: NodeID)])
         -> [Piece]
     {
@@ -103,7 +103,7 @@ package struct NodeNames: Sendable {
         character.isLetter || character.isNumber || character == "_"
     }
 
-    /// - Parameter words: the parts of a text, with an ID at `index`.
+    /// - Parameter words: the parts of the input, with an ID at `index`.
     private static func expectsNode(at index: Int, among words: [String], as form: Form) -> Bool {
         var others: [String] = words
         // The same length keeps the columns of later errors.

@@ -31,7 +31,7 @@ package struct Goal: Sendable {
         package let found: [Finding]
     }
 
-    /// - Parameter place: where the line stands in this history, if it is from another one.
+    /// - Parameter place: where the line is in this history, if it is from another one.
     /// - Returns: nil if the line is not a `goal`.
     package init?(_ line: Narrated, at place: Place? = nil, in history: History) {
         guard case .goal(let condition, let within) = line.narration else { return nil }

@@ -203,7 +203,7 @@ struct TypedRow {
 
     // MARK: Entries
 
-    /// The words of a text, without commas and brackets.
+    /// The typed words, without commas and brackets.
     private static func fields(of text: Substring) -> [String] {
         text.split { " ,[]{}".contains($0) }.flatMap { word -> [String] in
             let parts: [String] = word.split { "()".contains($0) }.map { String($0) }

@@ -2,7 +2,7 @@ import ArgumentParser
 import LogChecker
 import LogReports
 
-/// What the exit code of `explain` says about the logs. The codes are those of `attach`.
+/// What the exit code of `explain` says about the logs. `attach` uses the same codes.
 enum ExplainStatus: Int32 {
     case noViolation = 0
     case violation = 1
