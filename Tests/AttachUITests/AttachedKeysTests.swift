@@ -1,4 +1,5 @@
 import AttachCore
+import Localization
 import Narrators
 import RaftSim
 import Testing
@@ -156,7 +157,7 @@ struct AttachedKeysTests {
     @Test("a link that is cut in one direction is shown")
     func oneWayCut() throws {
         let screen = try AttachedScreen(after: "elect; settle; cut n1 -> n2")
-        #expect(screen.text.contains(Localizer().say("rows.nothingFrom", ["node": "n1"])))
+        #expect(screen.text.contains(Localizer().say("rows.nothingFrom", "node" => "n1")))
     }
 
     @Test("asking why again follows the message back to its sender")

@@ -12,7 +12,7 @@ DECLARATIONS = """protocol Shape { var sides: Int { get } }
 struct Square: Shape { let sides = 4 }
 struct Failure: Error {}
 """
-SHIM = ROOT / "Sources/Export/PageEngine/Unprintable.swift"
+SHIM = ROOT / "Sources/Export/PageEngine/Traps.swift"
 BREACHES = [
     "func use(_ all: [Int]) -> [Int?] { all }",
     "func use(_ all: [(Int, Int)]) -> [(x: Int, y: Int)] { all }",
@@ -24,6 +24,7 @@ BREACHES = [
     "func use() throws { throw Failure() }",
     "class Box { func use<Value>(_ value: Value) {} }",
     'func use() -> String { "\\(Square())" }',
+    "func use(_ time: Int64) -> Int { Int(time) }",
 ]
 
 
@@ -31,7 +32,7 @@ def check(line: str, folder: Path) -> None:
     require("swiftc")
     engine = runpy.run_path(str(ROOT / ".ci/engine"))
     paths = [SHIM, write(folder / "Sample.swift", DECLARATIONS + line)]
-    engine["check"]({path: path.read_text() for path in paths}, engine["find_swift"]()[0], folder)
+    engine["check"](paths, engine["find_swift"]()[0], folder)
 
 
 def test_allowed_code_passes(folder):

@@ -32,15 +32,15 @@ struct MessageCatalogTests {
             toml: "code = \"de\"\n[event]\ncrashed = \"Absturz von {node}, {{so}\"",
             over: MessageCatalogTests.english()
         ).catalog
-        #expect(german.say("event.crashed", ["node": "n1"]) == "Absturz von n1, {so}")
-        #expect(try MessageCatalogTests.english().say("event.crashed", ["node": 7]) == "7 crashes")
+        #expect(german.say("event.crashed", "node" => "n1") == "Absturz von n1, {so}")
+        #expect(try MessageCatalogTests.english().say("event.crashed", "node" => 7) == "7 crashes")
     }
 
     @Test("the count selects the plural form")
     func plural() throws {
         let english = try MessageCatalogTests.english()
-        #expect(english.say("event.lost", count: 1, ["node": "n1"]) == "n1 loses 1 write")
-        #expect(english.say("event.lost", count: 0, ["node": "n1"]) == "n1 loses 0 writes")
+        #expect(english.say("event.lost", count: 1, "node" => "n1") == "n1 loses 1 write")
+        #expect(english.say("event.lost", count: 0, "node" => "n1") == "n1 loses 0 writes")
     }
 
     @Test("a language uses its own plural forms, and falls back to English for missing keys")
@@ -54,9 +54,9 @@ struct MessageCatalogTests {
                 other = "{node} {count} zapisów"
                 """, over: MessageCatalogTests.english()
         ).catalog
-        let said = [1, 2, 5, 22].map { polish.say("event.lost", count: $0, ["node": "n1"]) }
+        let said = [1, 2, 5, 22].map { polish.say("event.lost", count: $0, "node" => "n1") }
         #expect(said == ["n1 1 zapis", "n1 2 zapisy", "n1 5 zapisów", "n1 22 zapisy"])
-        #expect(polish.say("event.crashed", ["node": "n1"]) == "n1 crashes")
+        #expect(polish.say("event.crashed", "node" => "n1") == "n1 crashes")
     }
 
     @Test("a message's forms are listed from longest to shortest")
@@ -64,7 +64,7 @@ struct MessageCatalogTests {
         let english = try MessageCatalogTests.english()
         #expect(english.forms(of: "event.wait") == ["it waits for the disk", "waits"])
         #expect(english.say("event.wait") == "it waits for the disk")
-        #expect(english.forms(of: "event.crashed", ["node": "n2"]) == ["n2 crashes"])
+        #expect(english.forms(of: "event.crashed", "node" => "n2") == ["n2 crashes"])
     }
 
     @Test("a key without a message is shown as the key itself")
@@ -84,7 +84,7 @@ struct MessageCatalogTests {
         #expect(faults[0].hasPrefix("de.toml:3: 602 unknown keys are ignored; the first are"))
         #expect(faults[0].count < 300)
         let read = try MessageCatalog.read(toml: many, over: MessageCatalogTests.english())
-        #expect(read.catalog.say("event.crashed", ["node": "n1"]) == "n1 stürzt ab")
+        #expect(read.catalog.say("event.crashed", "node" => "n1") == "n1 stürzt ab")
     }
 
     @Test("an unknown key is reported with its line and the closest key")
@@ -104,7 +104,7 @@ struct MessageCatalogTests {
                 "de.toml:2: event.crashed: unknown placeholder {nod}; did you mean \"node\"?"
             ])
         let read = try MessageCatalog.read(toml: toml, over: MessageCatalogTests.english())
-        #expect(read.catalog.say("event.crashed", ["node": "n1"]) == "n1 crashes")
+        #expect(read.catalog.say("event.crashed", "node" => "n1") == "n1 crashes")
     }
 
     @Test("an omitted placeholder is reported, but the translation is used")
@@ -115,7 +115,7 @@ struct MessageCatalogTests {
                 "de.toml:1: event.crashed: the placeholder {node} is missing"
             ])
         let read = try MessageCatalog.read(toml: toml, over: MessageCatalogTests.english())
-        #expect(read.catalog.say("event.crashed", ["node": "n1"]) == "Absturz")
+        #expect(read.catalog.say("event.crashed", "node" => "n1") == "Absturz")
     }
 
     @Test(

@@ -55,7 +55,7 @@ struct TranslationTests {
     @Test("a sentence has no gap where its list of nodes is empty")
     func emptyList() {
         func sentence(holders: String) -> String {
-            let values: MessageArguments = ["holders": holders]
+            let values: [MessageArgument] = ["holders" => holders]
             return Self.chinese.say("why.ofHoldItAre", count: 1, values)
         }
         #expect(sentence(holders: "").contains("个存有"))

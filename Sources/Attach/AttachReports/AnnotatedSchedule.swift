@@ -1,4 +1,5 @@
 import AttachCore
+import Localization
 import Narrators
 import RaftSim
 
@@ -64,7 +65,7 @@ struct AnnotatedSchedule: Localizing {
         guard let first = losses.first else { return }
         let effect: String = say(
             "attach.effect.loses", count: losses.count,
-            ["node": first.from.description, "other": first.to.description])
+            "node" => first.from.description, "other" => first.to.description)
         commands[commands.count - 1].effects.insert(effect, at: 0)
         losses = []
     }
@@ -92,19 +93,19 @@ struct AnnotatedSchedule: Localizing {
         if let snapshot = step.answer.applied.last(where: \.isSnapshot),
             step.request.action != .restart
         {
-            effects.append(say("attach.effect.installs", ["node": node, "index": snapshot.index]))
+            effects.append(say("attach.effect.installs", "node" => node, "index" => snapshot.index))
         } else if let message = step.delivered?.message, message.kind == .snapshot,
             let index = message.index
         {
-            effects.append(say("attach.effect.receives", ["node": node, "index": index]))
+            effects.append(say("attach.effect.receives", "node" => node, "index" => index))
         }
         if step.answer.store?.hasCrashed == true {
-            effects.append(say("attach.effect.crashes", ["node": node]))
+            effects.append(say("attach.effect.crashes", "node" => node))
         }
         for point in step.answer.paused.compactMap(greeting.point) {
             effects.append(
-                point.location.map { say("attach.effect.waits", ["node": node, "location": $0]) }
-                    ?? say("attach.effect.serviceWaits", ["node": node]))
+                point.location.map { say("attach.effect.waits", "node" => node, "location" => $0) }
+                    ?? say("attach.effect.serviceWaits", "node" => node))
         }
         return effects
     }
@@ -116,7 +117,7 @@ struct AnnotatedSchedule: Localizing {
         var effects: [String] = []
         if case .restart = step.request.action {
             guard step.answer.state != nil else { return [] }
-            return [say("attach.effect.restarts", ["node": node, "term": new.term])]
+            return [say("attach.effect.restarts", "node" => node, "term" => new.term)]
         }
         let grants = step.sent.filter {
             $0.message.kind == .voteReply && $0.message.isSuccess == true
@@ -139,7 +140,7 @@ struct AnnotatedSchedule: Localizing {
             step.answer.store?.lastIndex ?? log.lastIndex == log.lastIndex,
             log.lastIndex != before.lastIndex || log.terms.last ?? 0 > before.terms.last ?? .max
         {
-            effects.append(say("attach.effect.logEnds", ["node": node, "index": log.lastIndex]))
+            effects.append(say("attach.effect.logEnds", "node" => node, "index" => log.lastIndex))
         }
         let hasInstalledSnapshot: Bool =
             step.answer.applied.contains(where: \.isSnapshot)
@@ -148,7 +149,7 @@ struct AnnotatedSchedule: Localizing {
         if greeting.hasStore, let base = new.log?.base, base != old.log?.base, base > 0,
             !hasInstalledSnapshot
         {
-            effects.append(say("attach.effect.truncates", ["node": node, "index": base]))
+            effects.append(say("attach.effect.truncates", "node" => node, "index" => base))
         }
         if new.role == .leader, let commit = new.commit, commit > old.commit ?? .max {
             effects.append(Deed.commit(commit...commit).clause(by: step.node, l10n))

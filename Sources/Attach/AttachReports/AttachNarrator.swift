@@ -1,5 +1,6 @@
 import AttachCore
 import AttachTrials
+import Localization
 import LogChecker
 import LogReports
 import Narrators
@@ -13,10 +14,10 @@ package struct AttachNarrator: Localizing {
 
     /// What is tested, what is not, and the adapter's own notes.
     package func notes(_ greeting: Greeting, _ probe: StageProbe) -> [String] {
-        var notes = [say("attach.testing", ["stages": tested(probe)])]
+        var notes = [say("attach.testing", "stages" => tested(probe))]
         if let reason = reason(forLimitOf: probe, greeting) {
             let rest = say(.member(probe.stage.rawValue, of: "attach.remaining"))
-            notes.append(say("attach.notTesting", ["stages": rest, "reason": reason]))
+            notes.append(say("attach.notTesting", "stages" => rest, "reason" => reason))
         }
         if probe.limit == .failed, let obstacle = probe.obstacle {
             notes.append(sentence(obstacle.finding))
@@ -57,17 +58,13 @@ package struct AttachNarrator: Localizing {
         case .endlessMessages(let kind, isCycle: true):
             return say(
                 "attach.says.endlessCycle",
-                [
-                    "node": node, "kind": MessageDescription(l10n: l10n).name(kind),
-                    "limit": AttachFinding.endlessRepeatCount,
-                ])
+                "node" => node, "kind" => MessageDescription(l10n: l10n).name(kind),
+                "limit" => AttachFinding.endlessRepeatCount)
         case .endlessMessages(let kind, isCycle: false):
             return say(
                 "attach.says.endlessMessages",
-                [
-                    "node": node, "kind": MessageDescription(l10n: l10n).name(kind),
-                    "limit": AttachFinding.endlessMessageCount,
-                ])
+                "node" => node, "kind" => MessageDescription(l10n: l10n).name(kind),
+                "limit" => AttachFinding.endlessMessageCount)
         }
     }
 
@@ -90,9 +87,9 @@ package struct AttachNarrator: Localizing {
             let meaning = say(.member(premise.rawValue, of: "attach.premise"))
             return say(
                 "attach.reading",
-                ["field": PrintedOutput.line(field, limit: 80), "meaning": meaning])
+                "field" => PrintedOutput.line(field, limit: 80), "meaning" => meaning)
         }
-        return readings.isEmpty ? nil : say("attach.guessed", ["readings": l10n.series(readings)])
+        return readings.isEmpty ? nil : say("attach.guessed", "readings" => l10n.series(readings))
     }
 
     /// The violated rule with its section of the paper; nil for a problem in the code.
@@ -128,52 +125,54 @@ package struct AttachNarrator: Localizing {
         case .matchIndexTooHigh(let follower, let match, let acknowledged?, let term):
             say(
                 "attach.says.matchTooHigh",
-                [
-                    "node": node, "other": "\(follower)", "match": match, "index": acknowledged,
-                    "term": term,
-                ])
+                "node" => node, "other" => "\(follower)", "match" => match, "index" => acknowledged,
+                "term" => term)
         case .matchIndexTooHigh(let follower, let match, nil, let term):
             say(
                 "attach.says.matchUnfounded",
-                ["node": node, "other": "\(follower)", "match": match, "term": term])
+                "node" => node, "other" => "\(follower)", "match" => match, "term" => term)
         case .appendWithoutLeading(let term, let to):
-            say("attach.says.appendWithoutLeading", ["node": node, "other": "\(to)", "term": term])
+            say(
+                "attach.says.appendWithoutLeading", "node" => node, "other" => "\(to)",
+                "term" => term)
         case .acceptedWithoutStoring(let leader, let match, let last):
             say(
                 "attach.says.acceptedWithoutStoring",
-                ["node": node, "other": "\(leader)", "match": match, "last": last])
+                "node" => node, "other" => "\(leader)", "match" => match, "last" => last)
         case .acceptedOtherEntry(let leader, let index, let term, let own):
             say(
                 "attach.says.acceptedOtherEntry",
-                ["node": node, "other": "\(leader)", "index": index, "term": term, "own": own])
+                "node" => node, "other" => "\(leader)", "index" => index, "term" => term,
+                "own" => own)
         case .acknowledgedBeyondSnapshot(let index, let last):
-            say("attach.says.beyondSnapshot", ["node": node, "index": index, "last": last])
+            say("attach.says.beyondSnapshot", "node" => node, "index" => index, "last" => last)
         case .acceptedMissingEntry(let leader, let index):
             say(
                 "attach.says.acceptedMissingEntry",
-                ["node": node, "other": "\(leader)", "index": index])
+                "node" => node, "other" => "\(leader)", "index" => index)
         case .acknowledgedEntryLost(let index):
-            say("attach.says.acknowledgedEntryLost", ["node": node, "index": index])
+            say("attach.says.acknowledgedEntryLost", "node" => node, "index" => index)
         case .yieldedToOldTerm(let kind, let sender, let theirs, let own):
             say(
                 "attach.says.yieldedToOldTerm",
-                ["node": node, "other": "\(sender)", "kind": kind.name, "old": theirs, "term": own])
+                "node" => node, "other" => "\(sender)", "kind" => kind.name, "old" => theirs,
+                "term" => own)
         case .leaderCommittedBeyondLog(let commit, let last):
-            say("attach.says.leaderBeyondLog", ["node": node, "index": commit, "last": last])
+            say("attach.says.leaderBeyondLog", "node" => node, "index" => commit, "last" => last)
         case .committedUnsaved(let index, let last):
-            say("attach.says.committedUnsaved", ["node": node, "index": index, "last": last])
+            say("attach.says.committedUnsaved", "node" => node, "index" => index, "last" => last)
         case .keptLeading(let old, let new):
-            say("attach.says.keptLeading", ["node": node, "old": old, "term": new])
+            say("attach.says.keptLeading", "node" => node, "old" => old, "term" => new)
         case .appliedAfterSnapshot(let index, let snapshot):
             say(
                 "attach.says.appliedAfterSnapshot",
-                ["node": node, "index": index, "last": snapshot])
+                "node" => node, "index" => index, "last" => snapshot)
         case .keptConflictingEntries(let index):
-            say("attach.says.keptConflictingEntries", ["node": node, "index": index])
+            say("attach.says.keptConflictingEntries", "node" => node, "index" => index)
         case .snapshotWentBack(let old, let new, let last):
             say(
                 "attach.says.snapshotWentBack",
-                ["node": node, "old": old, "index": new, "last": last])
+                "node" => node, "old" => old, "index" => new, "last" => last)
         case .misstatedLog, .campaignNotSaved, .timerNeverExpired, .stayedCandidate, .voteLost:
             sentence(aboutCampaign: violation, node)
         }
@@ -184,22 +183,23 @@ package struct AttachNarrator: Localizing {
         case .stayedCandidate(let kind, let leader, let term):
             say(
                 "attach.says.stayedCandidate",
-                ["node": node, "other": "\(leader)", "kind": kind.name, "term": term])
+                "node" => node, "other" => "\(leader)", "kind" => kind.name, "term" => term)
         case .misstatedLog(let stated, let actual):
             say(
                 "attach.says.misstatedLog",
-                [
-                    "node": node, "index": stated.index,
-                    "term": stated.term.map(String.init) ?? "?", "last": actual.index,
-                    "lastTerm": actual.term.map(String.init) ?? "?",
-                ])
-        case .voteLost(let term): say("attach.says.voteLost", ["node": node, "term": term])
+                "node" => node, "index" => stated.index,
+                "term" => stated.term.map(String.init) ?? "?", "last" => actual.index,
+                "lastTerm" => actual.term.map(String.init) ?? "?")
+        case .voteLost(let term): say("attach.says.voteLost", "node" => node, "term" => term)
         case .campaignNotSaved(let term, let restored):
-            say("attach.says.campaignNotSaved", ["node": node, "term": term, "restored": restored])
+            say(
+                "attach.says.campaignNotSaved", "node" => node, "term" => term,
+                "restored" => restored)
         case .timerNeverExpired(let milliseconds, let refusals):
             say(
                 "attach.says.timerNeverExpired",
-                ["node": node, "time": StallNarrator.seconds(milliseconds), "refusals": refusals])
+                "node" => node, "time" => StallNarrator.seconds(milliseconds),
+                "refusals" => refusals)
         default: sentence(violation, node)
         }
     }
@@ -209,34 +209,36 @@ package struct AttachNarrator: Localizing {
         // A log shows only what one server believed. These know what the cluster had committed.
         switch violation {
         case .log(.truncated(_, _, let kept, nil)):
-            return say("attach.says.deletedCommitted", ["node": "\(node)", "index": kept + 1])
+            return say("attach.says.deletedCommitted", "node" => "\(node)", "index" => kept + 1)
         case .log(.replacedCommitted(let index, _, _)):
-            return say("attach.says.deletedCommitted", ["node": "\(node)", "index": index])
+            return say("attach.says.deletedCommitted", "node" => "\(node)", "index" => index)
         case .vote(.twice(let term, let first, node.arrayIndex)):
             return say(
                 "attach.says.ownVoteSecond",
-                ["node": "\(node)", "term": term, "other": name(first)])
+                "node" => "\(node)", "term" => term, "other" => name(first))
         case .term(.forgotten(let from, let to)):
-            return say("attach.says.termForgotten", ["node": "\(node)", "term": to, "old": from])
+            return say(
+                "attach.says.termForgotten", "node" => "\(node)", "term" => to, "old" => from)
         case .log(.oldSnapshot(let index, let last)):
             return say(
-                "attach.says.oldSnapshot", ["node": "\(node)", "index": index, "last": last])
+                "attach.says.oldSnapshot", "node" => "\(node)", "index" => index, "last" => last)
         case .log(.differs(let index, let term, let other)):
             return say(
                 "attach.says.logsDiffer",
-                ["node": "\(node)", "index": index, "term": term, "other": name(other)])
+                "node" => "\(node)", "index" => index, "term" => term, "other" => name(other))
         case .commit(.unchecked(let index, let own, let theirs, _)):
             return say(
                 "attach.says.committedUnlikeLeader",
-                ["node": "\(node)", "index": index, "own": own, "theirs": theirs])
+                "node" => "\(node)", "index" => index, "own" => own, "theirs" => theirs)
         case .service(.decreased(let reached, let last)):
             // Only a snapshot causes this. The node's own lastApplied may not have changed.
             return say(
                 "attach.says.appliedOldSnapshot",
-                ["node": "\(node)", "index": reached, "last": last])
+                "node" => "\(node)", "index" => reached, "last" => last)
         case .service(.againAfterRestart(let index, let restored)):
             return say(
-                "attach.says.appliedAgain", ["node": "\(node)", "index": index, "last": restored])
+                "attach.says.appliedAgain", "node" => "\(node)", "index" => index,
+                "last" => restored)
         default:
             var report = RunReport()
             report.names = (0..<AttachSetup.nodeCounts.upperBound).map(name)
@@ -246,24 +248,24 @@ package struct AttachNarrator: Localizing {
 
     /// - Parameter node: who had the problem.
     package func sentence(_ problem: NodeProblem, _ node: String) -> String {
-        var text = say(.member(problem.kind.rawValue, of: "attach.problem"), ["node": node])
+        var text = say(.member(problem.kind.rawValue, of: "attach.problem"), "node" => node)
         // The explanation of a deadlock has the lines that matter, each in its role.
         let isLocated: Bool =
             problem.kind == .deadlock && problem.locations.contains { problem.message.contains($0) }
         let locations: [String] = isLocated ? [] : problem.locations
         if let innermost = locations.first {
-            text = say("attach.problem.at", ["problem": text, "location": innermost])
+            text = say("attach.problem.at", "problem" => text, "location" => innermost)
         }
         if locations.count > 1 {
             let callers = locations.dropFirst().joined(separator: ", ")
-            text = say("attach.problem.calledFrom", ["problem": text, "callers": callers])
+            text = say("attach.problem.calledFrom", "problem" => text, "callers" => callers)
         }
         guard !problem.message.isEmpty else {
-            return say("attach.problem.plain", ["problem": text])
+            return say("attach.problem.plain", "problem" => text)
         }
-        text = say("attach.problem.withMessage", ["problem": text, "message": problem.message])
+        text = say("attach.problem.withMessage", "problem" => text, "message" => problem.message)
         let needsPeriod = !".!?".contains(text.last ?? " ")
-        return needsPeriod ? say("attach.problem.plain", ["problem": text]) : text
+        return needsPeriod ? say("attach.problem.plain", "problem" => text) : text
     }
 
     // MARK: Pauses
@@ -273,13 +275,14 @@ package struct AttachNarrator: Localizing {
         let parts = point.name.split(separator: "/").map(String.init)
         guard let location = point.location else {
             return point.operation == .read
-                ? say("attach.pause.reader", ["node": "\(node)"])
-                : say("attach.pause.caller", ["node": "\(node)", "method": parts.last ?? ""])
+                ? say("attach.pause.reader", "node" => "\(node)")
+                : say("attach.pause.caller", "node" => "\(node)", "method" => parts.last ?? "")
         }
         let step = say(.member(point.operation.rawValue, of: "attach.operation"))
         return say(
             "attach.pause.goroutine",
-            ["node": "\(node)", "function": parts.first ?? "", "location": location, "step": step])
+            "node" => "\(node)", "function" => parts.first ?? "", "location" => location,
+            "step" => step)
     }
 
     // MARK: Errors
@@ -287,7 +290,7 @@ package struct AttachNarrator: Localizing {
     package func message(unknownPoint name: String, _ greeting: Greeting) -> String {
         let name = PrintedOutput.word(name)
         guard !greeting.points.isEmpty else {
-            return say("attach.pause.unsupported", ["point": name])
+            return say("attach.pause.unsupported", "point" => name)
         }
         let near = greeting.points.filter { $0.name.hasPrefix(name.prefix { $0 != "/" }) }
         let candidates: [PausePoint] = near.isEmpty ? greeting.points : near
@@ -296,7 +299,7 @@ package struct AttachNarrator: Localizing {
         }
         if names.count < candidates.count { names.append("…") }
         return say(
-            "attach.pause.unknown", ["point": name, "points": names.joined(separator: ", ")])
+            "attach.pause.unknown", "point" => name, "points" => names.joined(separator: ", "))
     }
 
     /// Why a failure is not held against the Raft code.
@@ -304,16 +307,16 @@ package struct AttachNarrator: Localizing {
         let reason =
             switch fault {
             case .stateMissing(let request):
-                say("attach.protocol.stateMissing", ["request": request])
+                say("attach.protocol.stateMissing", "request" => request)
             case .activeInCrash: say("attach.protocol.activeInCrash")
             case .dummyEntry: say("attach.protocol.dummyEntry")
             case .unknownReceiver: say("attach.protocol.unknownReceiver")
             case .replyWithoutCall(let call):
-                say("attach.protocol.replyWithoutCall", ["call": call])
+                say("attach.protocol.replyWithoutCall", "call" => call)
             case .unknownCommand(let command):
-                say("attach.protocol.unknownCommand", ["command": command])
+                say("attach.protocol.unknownCommand", "command" => command)
             }
-        return say("attach.protocol.fault", ["reason": reason])
+        return say("attach.protocol.fault", "reason" => reason)
     }
 
     /// What is wrong with a command, without its line number.
@@ -323,18 +326,18 @@ package struct AttachNarrator: Localizing {
             case .command:
                 say(
                     "attach.expected.command",
-                    ["names": ScheduleParser.commandNames.joined(separator: ", ")])
+                    "names" => ScheduleParser.commandNames.joined(separator: ", "))
             case .option: say("attach.expected.option")
             case .arrow: say("attach.expected.arrow")
             case .duration: say("attach.expected.duration")
             case .point: say("attach.expected.point")
             case .endOfLine: say("attach.expected.endOfLine")
-            case .node(let count): say("attach.expected.node", ["last": count])
+            case .node(let count): say("attach.expected.node", "last" => count)
             case .number(let range):
-                say("attach.expected.number", ["low": range.lowerBound, "high": range.upperBound])
+                say("attach.expected.number", "low" => range.lowerBound, "high" => range.upperBound)
             }
-        guard let found = error.found else { return say("attach.missing", ["expected": expected]) }
-        return say("attach.unexpected", ["expected": expected, "found": String(found.prefix(40))])
+        guard let found = error.found else { return say("attach.missing", "expected" => expected) }
+        return say("attach.unexpected", "expected" => expected, "found" => String(found.prefix(40)))
     }
 
     package func message(_ error: ProtocolError) -> String {
@@ -342,12 +345,12 @@ package struct AttachNarrator: Localizing {
         let reason =
             switch error.reason {
             case .expected(let values):
-                say("attach.protocol.expected", ["values": values, "column": error.column])
-            case .missing(let field): say("attach.protocol.missing", ["field": field])
+                say("attach.protocol.expected", "values" => values, "column" => error.column)
+            case .missing(let field): say("attach.protocol.missing", "field" => field)
             case .surplus, .unflushed: say("attach.protocol.surplus")
             case .unsupportedVersion(let version):
-                say("attach.protocol.version", ["theirs": version, "ours": Greeting.version])
+                say("attach.protocol.version", "theirs" => version, "ours" => Greeting.version)
             }
-        return say("attach.protocol.violated", ["reason": reason, "line": error.line])
+        return say("attach.protocol.violated", "reason" => reason, "line" => error.line)
     }
 }

@@ -1,4 +1,6 @@
 import AttachCore
+import Localization
+import Narrators
 
 /// The end of a report, which is what stays on the screen.
 extension AttachReportFormatter {
@@ -19,11 +21,11 @@ extension AttachReportFormatter {
     /// Such as "Failure 2, with the raftstore:".
     private func label(_ number: Int, layer: Int) -> String {
         guard report.layers.count > 1 else {
-            return say("attach.ending.numbered", ["number": number])
+            return say("attach.ending.numbered", "number" => number)
         }
         return layer == 0
-            ? say("attach.ending.inRaft", ["number": number])
-            : say("attach.ending.withStore", ["number": number])
+            ? say("attach.ending.inRaft", "number" => number)
+            : say("attach.ending.withStore", "number" => number)
     }
 
     private func circumstances(of item: AttachReport.Case) -> String? {
@@ -33,7 +35,7 @@ extension AttachReportFormatter {
         case .noFault: say("attach.ending.noFault")
         case .usualFaults: say("attach.ending.anyFaults")
         case .pause: say("attach.pause.advice")
-        case .harshFaults(let faults): say("attach.needsHarshFaults", ["faults": list(faults)])
+        case .harshFaults(let faults): say("attach.needsHarshFaults", "faults" => list(faults))
         }
     }
 }

@@ -1,5 +1,6 @@
 import AttachCore
 import AttachTrials
+import Localization
 import LogReports
 import Narrators
 import RaftSim
@@ -30,7 +31,7 @@ package struct AttachReportFormatter: Localizing {
 
     /// What is about to be tested.
     package var introduction: String {
-        let text = say("attach.introduction", ["name": report.greeting.name])
+        let text = say("attach.introduction", "name" => report.greeting.name)
         return ([text] + report.notes).joined(separator: " ").wrapped(columns: columns)
     }
 
@@ -43,7 +44,7 @@ package struct AttachReportFormatter: Localizing {
             return brief(
                 say(
                     "attach.consequence",
-                    ["finding": finding, "rules": earlier.joined(separator: ",")]), failure)
+                    "finding" => finding, "rules" => earlier.joined(separator: ",")), failure)
         }
         let heading: String =
             report.effort.map { paragraph([discovery(number, $0), reproduction(of: failure)]) }
@@ -72,7 +73,7 @@ package struct AttachReportFormatter: Localizing {
         }
         if case .observed(.voteLost) = finding.kind, hasVotedTwice { return nil }
         let sentences: [String?] = [
-            say("attach.warning", ["finding": narrator.sentence(finding)]),
+            say("attach.warning", "finding" => narrator.sentence(finding)),
             narrator.guesses(behind: finding, report.greeting),
             item.write,
         ]
@@ -91,7 +92,7 @@ package struct AttachReportFormatter: Localizing {
             sentences.append(
                 runs == 1
                     ? say("attach.foundInOneRun", count: count)
-                    : say("attach.foundSeveral", count: count, ["runs": runs]))
+                    : say("attach.foundSeveral", count: count, "runs" => runs))
         }
         if report.hasOwnAdapter { sentences.append(say("attach.ownAdapter")) }
         return sentences.isEmpty ? nil : paragraph(sentences)
@@ -99,7 +100,7 @@ package struct AttachReportFormatter: Localizing {
 
     package var duration: String? {
         report.duration.map {
-            say("attach.duration", ["real": $0.real.fixed(1), "cpu": $0.cpu.fixed(1)])
+            say("attach.duration", "real" => $0.real.fixed(1), "cpu" => $0.cpu.fixed(1))
         }
     }
 
@@ -109,7 +110,7 @@ package struct AttachReportFormatter: Localizing {
 
     private func discovery(_ number: Int, _ effort: AttachReport.Effort) -> String {
         let tally = effort.tally
-        if effort.keepsGoing { return say("attach.numbered", ["number": number]) }
+        if effort.keepsGoing { return say("attach.numbered", "number" => number) }
         let isFromTrial = tally.failures.isEmpty && tally.abandonedCount == 0
         if isFromTrial, tally.runCount == 0 { return say("attach.foundBeforeRuns") }
         let undecided = tally.unfinishedCount + tally.abandonedCount + tally.unconfirmed.count
@@ -122,12 +123,12 @@ package struct AttachReportFormatter: Localizing {
     private func allClear(runs: Int) -> String {
         let (probe, stages) = (report.probe, narrator.tested(report.probe))
         guard let reason = narrator.reason(forLimitOf: probe, report.greeting) else {
-            return say("attach.nothingFound", count: runs, ["stages": stages])
+            return say("attach.nothingFound", count: runs, "stages" => stages)
         }
         let rest = say(.member(probe.stage.rawValue, of: "attach.remaining")).lowercased()
         return say(
             "attach.nothingFoundYet", count: runs,
-            ["stages": stages, "rest": rest, "reason": reason])
+            "stages" => stages, "rest" => rest, "reason" => reason)
     }
 
     /// A sentence, and its schedule on one line.
@@ -135,7 +136,7 @@ package struct AttachReportFormatter: Localizing {
         let schedule = item.failing.schedule
         let commands =
             schedule.commands.count > AttachReportFormatter.inlineCommands
-            ? say("attach.commandsInJSON", ["commands": schedule.commands.count])
+            ? say("attach.commandsInJSON", "commands" => schedule.commands.count)
             : schedule.lines.joined(separator: "; ")
         let caveat = item.failing.isRepeatable ? [] : [say("attach.notRepeatable")]
         return paragraph([sentence] + caveat) + "\n" + indented(commands)
@@ -155,7 +156,7 @@ package struct AttachReportFormatter: Localizing {
             if report.probe.limit == .notSeen,
                 let next = Stage.allCases.first(where: { $0 > report.probe.stage })
             {
-                sentences.append(say("attach.laterStage", ["stage": next.rawValue]))
+                sentences.append(say("attach.laterStage", "stage" => next.rawValue))
             }
             sentences += report.storeNote.map { [$0] } ?? []
         } else if tally.unconfirmedCrash != nil {
@@ -183,16 +184,16 @@ package struct AttachReportFormatter: Localizing {
             sentences.append(
                 say(
                     "attach.unfinished", count: tally.unfinishedCount,
-                    ["steps": AttachFuzzer.runBudget]))
+                    "steps" => AttachFuzzer.runBudget))
         }
         if let request = tally.endlessRequest {
             let message = MessageDescription(l10n: l10n).text(request)
-            sentences.append(say("attach.endless", ["node": "\(request.to)", "message": message]))
+            sentences.append(say("attach.endless", "node" => "\(request.to)", "message" => message))
         }
         guard report.verdict == .none else { return sentences }
         sentences += uncheckedRules
         let untried = effort.usesAllFaults ? [] : report.greeting.harshFaults
-        if !untried.isEmpty { sentences.append(say("attach.untried", ["faults": list(untried)])) }
+        if !untried.isEmpty { sentences.append(say("attach.untried", "faults" => list(untried))) }
         if report.greeting.faults == .mit { sentences.append(say("attach.races")) }
         return sentences
     }
@@ -200,7 +201,7 @@ package struct AttachReportFormatter: Localizing {
     /// Qualifies a verdict of "no failure".
     private var uncheckedRules: [String] {
         guard !report.ignoredRules.isEmpty else { return [] }
-        return [say("attach.ignored", ["rules": l10n.series(report.ignoredRules.sorted())])]
+        return [say("attach.ignored", "rules" => l10n.series(report.ignoredRules.sorted()))]
     }
 
     /// - Parameter failure: nil if no branch has failed.
@@ -211,7 +212,7 @@ package struct AttachReportFormatter: Localizing {
         let verdict = failure.map { [replayFailure($0)] } ?? verdictWithoutFailure(replay)
         let needsName = replay.verdict != .none || !sentences.isEmpty
         if report.replays.count > 1, needsName, let branch = replay.branch {
-            sentences.insert(say("attach.replayedBranch", ["branch": branch]), at: 0)
+            sentences.insert(say("attach.replayedBranch", "branch" => branch), at: 0)
         }
         return [sentences, verdict].filter { !$0.isEmpty }.map(paragraph).joined(separator: "\n\n")
     }
@@ -221,7 +222,7 @@ package struct AttachReportFormatter: Localizing {
         let rest = replay.idleCommands.count - sentences.count
         if rest > 0 { sentences.append(say("live.moreIdle", count: rest)) }
         if let command = replay.departure {
-            sentences.append(say("attach.departs", ["command": command]))
+            sentences.append(say("attach.departs", "command" => command))
         }
         return sentences
     }
@@ -233,7 +234,7 @@ package struct AttachReportFormatter: Localizing {
 
     private func verdictWithoutFailure(_ replay: AttachReport.Replay) -> [String] {
         if let command = replay.unfinishedCommand {
-            return [say("attach.replayUnfinished", ["command": command])]
+            return [say("attach.replayUnfinished", "command" => command)]
         }
         let cured = replay.hadRecordedFailure ? [say("attach.replayCured")] : []
         return [say("attach.replayPasses", count: report.replays.count)] + cured + uncheckedRules
@@ -259,7 +260,7 @@ package struct AttachReportFormatter: Localizing {
         }
         sentences += printedLines(of: failure).map { "  > " + $0 }
         sentences +=
-            narrator.rule(of: finding).map { [indented(say("attach.theRule", ["rule": $0]))] } ?? []
+            narrator.rule(of: finding).map { [indented(say("attach.theRule", "rule" => $0))] } ?? []
         return [schedule.map { "  " + $0 }, sentences, advice(on: failure).map(indented)]
             .filter { !$0.isEmpty }.map { $0.joined(separator: "\n") }
     }
@@ -268,30 +269,30 @@ package struct AttachReportFormatter: Localizing {
         let (failing, finding) = (failure.failing, failure.failing.finding)
         var advice: [String] = narrator.guesses(behind: finding, report.greeting).map { [$0] } ?? []
         if let test = finding.problem?.labTest {
-            advice.append(say("attach.labTest", ["test": test]))
+            advice.append(say("attach.labTest", "test" => test))
         }
         if report.probe.isSilent { advice.append(say("attach.silent")) }
         if report.effort != nil, let stage = report.probe.unfinishedStage(behind: failing),
             let earlier = stage.previous
         {
             let part = say(.member(earlier.rawValue, of: "attach.next"))
-            advice.append(say("attach.halfWritten", ["part": part, "stage": earlier.rawValue]))
+            advice.append(say("attach.halfWritten", "part" => part, "stage" => earlier.rawValue))
         }
         if report.greeting.hasStore, finding.problem?.isWrongReady == true {
             advice.append(say("attach.inRaftPackage"))
         }
         if !failing.skippedRules.isEmpty {
             advice.append(
-                say("attach.afterIgnored", ["rules": l10n.series(failing.skippedRules.sorted())]))
+                say("attach.afterIgnored", "rules" => l10n.series(failing.skippedRules.sorted())))
         }
         if !failing.isRepeatable { advice.append(say("attach.notRepeatable")) }
         if let lesson = narrator.lesson(for: finding) {
-            advice.append(say("explain.lesson", ["name": lesson]))
+            advice.append(say("explain.lesson", "name" => lesson))
         }
         // No run gets past a node that fails as it starts.
         let endsEveryRun = finding.problem != nil && failing.schedule.commands.isEmpty
         if report.effort?.keepsGoing == false, !endsEveryRun {
-            advice.append(say("attach.ignore", ["rule": finding.ruleName]))
+            advice.append(say("attach.ignore", "rule" => finding.ruleName))
         }
         return advice
     }

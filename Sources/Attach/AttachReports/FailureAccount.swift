@@ -1,4 +1,5 @@
 import AttachCore
+import Localization
 import LogEvents
 import Narrators
 
@@ -42,13 +43,14 @@ struct FailureAccount: Localizing {
     var trigger: String? {
         guard let node = finding.node, let last = steps.last else { return nil }
         if last.node == node, let flight = last.delivered {
-            return say("attach.trigger.now", ["node": "\(node)", "message": messages.text(flight)])
+            return say(
+                "attach.trigger.now", "node" => "\(node)", "message" => messages.text(flight))
         }
         let life = steps.reversed().filter { $0.node == node }.prefix {
             $0.request.action != .restart
         }
         return life.lazy.compactMap(\.delivered).first.map {
-            say("attach.trigger.earlier", ["node": "\(node)", "message": messages.text($0)])
+            say("attach.trigger.earlier", "node" => "\(node)", "message" => messages.text($0))
         }
     }
 
@@ -87,21 +89,21 @@ struct FailureAccount: Localizing {
         let rest = all.allSatisfy(events.contains) ? [] : [say("attach.pause.others")]
         let counted: [String] = events.map { event in
             let times = all.count { $0 == event }
-            return times > 1 ? say("attach.pause.times", ["event": event, "times": times]) : event
+            return times > 1 ? say("attach.pause.times", "event" => event, "times" => times) : event
         }
         let waiter = AttachNarrator(l10n).waiter(at: point, of: node)
         return events.isEmpty
-            ? say("attach.pause.alone", ["waiter": waiter])
+            ? say("attach.pause.alone", "waiter" => waiter)
             : say(
                 "attach.pause.overtaken",
-                ["waiter": waiter, "node": "\(node)", "events": l10n.series(counted + rest)])
+                "waiter" => waiter, "node" => "\(node)", "events" => l10n.series(counted + rest))
     }
 
     private func event(of step: NodeStep) -> String? {
         if let flight = step.delivered {
             return say(
                 "attach.message.from",
-                ["node": "\(flight.from)", "message": messages.name(flight.message.kind)])
+                "node" => "\(flight.from)", "message" => messages.name(flight.message.kind))
         }
         if case .propose = step.request.action { return say("attach.pause.proposal") }
         return step.answer.state == nil ? nil : say("attach.pause.timer")

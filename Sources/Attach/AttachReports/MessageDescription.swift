@@ -1,4 +1,5 @@
 import AttachCore
+import Localization
 import Narrators
 
 /// Describes the messages of attached nodes under the paper's field names.
@@ -20,7 +21,7 @@ struct MessageDescription: Localizing {
             guard $0 < 0, message.call == nil, message.reply == nil else { return "\($0)" }
             return say(
                 "attach.message.underflow",
-                ["signed": "\($0)", "unsigned": "\(UInt(bitPattern: $0))"])
+                "signed" => "\($0)", "unsigned" => "\(UInt(bitPattern: $0))")
         }
         let fields: [String?] = [
             result(of: message), message.term.map { "term \($0)" },
@@ -36,18 +37,18 @@ struct MessageDescription: Localizing {
     /// A message with its sender, and for a reply also its request.
     func text(_ flight: MessageInFlight) -> String {
         let own = say(
-            "attach.message.from", ["node": "\(flight.from)", "message": text(flight.message)])
+            "attach.message.from", "node" => "\(flight.from)", "message" => text(flight.message))
         guard let request = flight.request, flight.message.kind.name.hasSuffix("Reply") else {
             return own
         }
-        return say("attach.message.answering", ["reply": own, "request": text(request)])
+        return say("attach.message.answering", "reply" => own, "request" => text(request))
     }
 
     func name(_ kind: NodeMessage.Kind) -> String {
         let name = PrintedOutput.word(kind.name)
         if name.isEmpty { return say("attach.message.unnamed") }
         guard name.hasSuffix("Reply"), name.count > 5 else { return name }
-        return say("attach.message.reply", ["request": String(name.dropLast(5))])
+        return say("attach.message.reply", "request" => String(name.dropLast(5)))
     }
 
     private func result(of message: NodeMessage) -> String? {

@@ -1,5 +1,6 @@
 import AttachCore
 import AttachTrials
+import Localization
 import Narrators
 
 /// Writes lines of the user's code with their values.
@@ -17,7 +18,7 @@ package struct SourceFormatter: Localizing {
     /// The outcome of a condition, or what a function returned.
     package func outcome(of line: Trace.Line) -> String? {
         if line.waits, line.result == nil { return say("source.waits") }
-        return line.result.map { line.isCondition ? $0 : say("source.returns", ["value": $0]) }
+        return line.result.map { line.isCondition ? $0 : say("source.returns", "value" => $0) }
             .map { PrintedOutput.line($0, limit: 400) }
     }
 
@@ -48,22 +49,23 @@ package struct SourceFormatter: Localizing {
         if let flight = request.exchange?.delivered {
             let message = MessageDescription(l10n: l10n).text(flight.message)
             return say(
-                "source.receives", ["node": node, "sender": "\(flight.from)", "message": message])
+                "source.receives", "node" => node, "sender" => "\(flight.from)",
+                "message" => message)
         }
         return switch request.exchange?.request.action {
-        case .start: say("source.starts", ["node": node])
-        case _ where request.isRestart: say("source.restarts", ["node": node])
-        case .propose: say("source.proposal", ["node": node])
-        case .resume: say("source.resumes", ["node": node])
-        case .task: say("source.task", ["node": node])
-        case _ where request.isTick: say("source.tick", ["node": node])
-        default: say("source.runs", ["node": node])
+        case .start: say("source.starts", "node" => node)
+        case _ where request.isRestart: say("source.restarts", "node" => node)
+        case .propose: say("source.proposal", "node" => node)
+        case .resume: say("source.resumes", "node" => node)
+        case .task: say("source.task", "node" => node)
+        case _ where request.isTick: say("source.tick", "node" => node)
+        default: say("source.runs", "node" => node)
         }
     }
 
     /// Such as `raft.go:61 in Start: rf.persist()`.
     func text(of line: Trace.Line, in folder: String) -> String {
-        let at = say("source.place", ["place": folder + line.location, "function": line.function])
+        let at = say("source.place", "place" => folder + line.location, "function" => line.function)
         return PrintedOutput.line("\(at): \(line.text)", limit: 500)
     }
 
@@ -78,16 +80,16 @@ package struct SourceFormatter: Localizing {
         return locks.keys.sorted().map { holder in
             let names: [String] = locks[holder, default: []].map {
                 let place = PrintedOutput.line(folder + (run[$0.taken]?.location ?? ""), limit: 400)
-                return say("source.lockFrom", ["place": place])
+                return say("source.lockFrom", "place" => place)
             }
             return say(
                 run[holder]?.waits == true ? "source.holds" : "source.heldAtExit",
-                ["node": node, "lock": l10n.series(names), "place": describe(holder)])
+                "node" => node, "lock" => l10n.series(names), "place" => describe(holder))
         }
             + Set(waits).sorted().map { place in
                 say(
                     "source.waiting", count: waits.count { $0 == place },
-                    ["node": node, "place": place])
+                    "node" => node, "place" => place)
             }
     }
 
@@ -97,7 +99,7 @@ package struct SourceFormatter: Localizing {
         // The terminal would break a long path, perhaps within its line number.
         let isTooWide = lines.contains { "    \($0.path):\($0.number)".count > columns }
         if isTooWide, let folder = lines.first?.folder, !folder.isEmpty {
-            let note = say("source.folder", ["folder": folder])
+            let note = say("source.folder", "folder" => folder)
             rows.append(note.wrapped(columns: columns, indent: "  ", first: "  "))
         }
         for (before, item) in zip([nil] + lines.map(Optional.init), lines) {
@@ -109,7 +111,8 @@ package struct SourceFormatter: Localizing {
                 || item.path != before?.path
             {
                 let at = "\(isTooWide ? item.file : item.path):\(item.number)"
-                rows.append("    " + say("source.place", ["place": at, "function": item.function]))
+                rows.append(
+                    "    " + say("source.place", "place" => at, "function" => item.function))
             }
             let label =
                 String(repeating: " ", count: max(1, 9 - "\(item.number)".count))
@@ -164,10 +167,8 @@ extension AttachReport.Case {
         if let wrong = evidence.write, let line = run[wrong.place] {
             write = l10n.say(
                 "attach.writtenAt",
-                [
-                    "field": PrintedOutput.line(wrong.field, limit: 80),
-                    "place": format.text(of: line, in: tracer.folder),
-                ])
+                "field" => PrintedOutput.line(wrong.field, limit: 80),
+                "place" => format.text(of: line, in: tracer.folder))
         }
         function = evidence.function
         goroutines = evidence.goroutines.map { format.sentences($0, in: run, tracer.folder) } ?? []
@@ -203,7 +204,7 @@ package struct Tracer {
     package func omissions(_ l10n: Localizer) -> [String] {
         (map?.omissions ?? []).map {
             let message = PrintedOutput.line(folder + $0.message, limit: 300)
-            return l10n.say("source.omitted", ["function": $0.function, "message": message])
+            return l10n.say("source.omitted", "function" => $0.function, "message" => message)
         }
     }
 }

@@ -1,4 +1,5 @@
 import AttachCore
+import Localization
 import LogEvents
 import Narrators
 import RaftCore
@@ -13,7 +14,7 @@ package struct StoreNarrator: Localizing {
         switch function {
         case .compactLog: say("attach.store.lookAtCompaction")
         case .append: say("attach.store.lookAtAppend")
-        default: say("attach.store.lookAt", ["function": function.rawValue])
+        default: say("attach.store.lookAt", "function" => function.rawValue)
         }
     }
 
@@ -23,7 +24,7 @@ package struct StoreNarrator: Localizing {
         let found = ["raft", "kv"].compactMap { StoreWrite("\($0) \(key)") }.compactMap {
             disk.records[$0.place]
         }
-        guard !found.isEmpty else { return [say("attach.store.noRecord", ["record": name])] }
+        guard !found.isEmpty else { return [say("attach.store.noRecord", "record" => name)] }
         return found.map { record in
             let fields: [String] =
                 switch record.place.key {
@@ -37,7 +38,7 @@ package struct StoreNarrator: Localizing {
             let value = fields.isEmpty ? PrintedOutput.line(record.value ?? "", limit: 80) : numbers
             return say(
                 "attach.store.record",
-                ["record": name, "engine": record.place.engine.rawValue, "value": value])
+                "record" => name, "engine" => record.place.engine.rawValue, "value" => value)
         }
     }
 
@@ -62,50 +63,52 @@ package struct StoreNarrator: Localizing {
     func sentence(_ violation: StoreViolation, _ node: String) -> String {
         switch violation {
         case .recordMissing(let name, isInOtherEngine: false):
-            say("attach.store.recordMissing", ["node": node, "record": name])
+            say("attach.store.recordMissing", "node" => node, "record" => name)
         case .recordMissing(let name, _):
-            say("attach.store.recordAstray", ["node": node, "record": name])
+            say("attach.store.recordAstray", "node" => node, "record" => name)
         case .entryMissing(let index, let truncated, let last):
             say(
                 "attach.store.entryMissing",
-                ["node": node, "index": index, "truncated": truncated, "last": last])
+                "node" => node, "index" => index, "truncated" => truncated, "last" => last)
         case .wrongLastTerm(let index, let saved, let actual):
             say(
                 "attach.store.lastTerm",
-                ["node": node, "index": index, "saved": saved, "term": actual])
+                "node" => node, "index" => index, "saved" => saved, "term" => actual)
         case .staleTail(let saved, let actual):
-            say("attach.store.staleTail", ["node": node, "saved": saved, "last": actual])
+            say("attach.store.staleTail", "node" => node, "saved" => saved, "last" => actual)
         case .entryNotWritten(let index, let term):
-            say("attach.store.entryNotWritten", ["node": node, "index": index, "term": term])
+            say("attach.store.entryNotWritten", "node" => node, "index" => index, "term" => term)
         case .appliedBeyondLast(let applied, let last):
-            say("attach.store.appliedBeyondLast", ["node": node, "index": applied, "last": last])
+            say(
+                "attach.store.appliedBeyondLast", "node" => node, "index" => applied, "last" => last
+            )
         case .truncatedBeyondApplied(let truncated, let applied):
             say(
                 "attach.store.truncatedBeyond",
-                ["node": node, "truncated": truncated, "index": applied])
+                "node" => node, "truncated" => truncated, "index" => applied)
         case .truncatedWentBack(let old, let new):
-            say("attach.store.truncatedWentBack", ["node": node, "old": old, "truncated": new])
+            say("attach.store.truncatedWentBack", "node" => node, "old" => old, "truncated" => new)
         case .wrongTruncatedTerm(let index, let saved, let actual):
             say(
                 "attach.store.truncatedTerm",
-                ["node": node, "index": index, "saved": saved, "term": actual])
+                "node" => node, "index" => index, "saved" => saved, "term" => actual)
         case .entriesNotSaved(let index, let last):
-            say("attach.store.entriesNotSaved", ["node": node, "index": index, "last": last])
+            say("attach.store.entriesNotSaved", "node" => node, "index" => index, "last" => last)
         case .termNotSaved(let term, let saved):
-            say("attach.store.termNotSaved", ["node": node, "term": term, "saved": saved])
+            say("attach.store.termNotSaved", "node" => node, "term" => term, "saved" => saved)
         case .voteNotSaved(let candidate, let term):
-            say("attach.store.voteNotSaved", ["node": node, "other": "\(candidate)", "term": term])
+            say(
+                "attach.store.voteNotSaved", "node" => node, "other" => "\(candidate)",
+                "term" => term)
         case .wrongData(_, let key, _, _) where violation.isFromReusedBatch:
-            say("attach.store.junkKey", ["node": node, "key": key])
+            say("attach.store.junkKey", "node" => node, "key" => key)
         case .wrongData(let applied, let key, let stored, let expected):
             say(
                 "attach.store.wrongData",
-                [
-                    "node": node, "index": applied, "stored": value(stored, of: key),
-                    "expected": value(expected, of: key),
-                ])
+                "node" => node, "index" => applied, "stored" => value(stored, of: key),
+                "expected" => value(expected, of: key))
         case .appliedNotSaved(let index, let saved):
-            say("attach.store.appliedNotSaved", ["node": node, "index": index, "saved": saved])
+            say("attach.store.appliedNotSaved", "node" => node, "index" => index, "saved" => saved)
         case .successWithoutCommit, .answerToAnother, .incompleteAnswer, .staleRead, .neverAnswered,
             .answeredTwice, .errorAfterApply, .wrongColumnFamily:
             sentence(aboutClient: violation, node)
@@ -113,47 +116,47 @@ package struct StoreNarrator: Localizing {
     }
 
     private func value(_ value: String?, of key: String) -> String {
-        value.map { text([key: $0]) } ?? say("attach.store.noKey", ["key": key])
+        value.map { text([key: $0]) } ?? say("attach.store.noKey", "key" => key)
     }
 
     private func sentence(aboutClient violation: StoreViolation, _ node: String) -> String {
         switch violation {
         case .successWithoutCommit(let request, nil, _):
-            say("attach.store.successWithoutEntry", ["node": node, "request": request])
+            say("attach.store.successWithoutEntry", "node" => node, "request" => request)
         case .successWithoutCommit(let request, let index?, isReplaced: true):
             say(
                 "attach.store.successOfReplaced",
-                ["node": node, "request": request, "index": index])
+                "node" => node, "request" => request, "index" => index)
         case .successWithoutCommit(let request, let index?, _):
-            say("attach.store.earlySuccess", ["node": node, "request": request, "index": index])
+            say("attach.store.earlySuccess", "node" => node, "request" => request, "index" => index)
         case .answerToAnother(let request, let kind):
-            say("attach.store.answerToAnother", ["node": node, "request": request, "kind": kind])
+            say(
+                "attach.store.answerToAnother", "node" => node, "request" => request, "kind" => kind
+            )
         case .incompleteAnswer(let request, let part):
-            say("attach.store.incomplete", ["node": node, "request": request, "part": part])
+            say("attach.store.incomplete", "node" => node, "request" => request, "part" => part)
         case .staleRead(let request, let got, let expected, let since):
             say(
                 "attach.store.staleRead",
-                [
-                    "node": node, "request": request, "got": text(got),
-                    "expected": text(expected), "index": since,
-                ])
+                "node" => node, "request" => request, "got" => text(got),
+                "expected" => text(expected), "index" => since)
         case .neverAnswered(let request, let index):
-            say("attach.store.neverAnswered", ["node": node, "request": request, "index": index])
+            say(
+                "attach.store.neverAnswered", "node" => node, "request" => request, "index" => index
+            )
         case .wrongColumnFamily(let request, let used, let requested):
             say(
                 "attach.store.columnFamily",
-                ["node": node, "request": request, "used": used, "family": requested])
+                "node" => node, "request" => request, "used" => used, "family" => requested)
         case .answeredTwice(let request):
-            say("attach.store.answeredTwice", ["node": node, "request": request])
+            say("attach.store.answeredTwice", "node" => node, "request" => request)
         case .errorAfterApply(let request, error: "nil"):
-            say("attach.store.nilAfterApply", ["node": node, "request": request])
+            say("attach.store.nilAfterApply", "node" => node, "request" => request)
         case .errorAfterApply(let request, let error):
             say(
                 "attach.store.errorAfterApply",
-                [
-                    "node": node, "request": request,
-                    "error": PrintedOutput.line(error, limit: 120),
-                ])
+                "node" => node, "request" => request,
+                "error" => PrintedOutput.line(error, limit: 120))
         default: ""
         }
     }

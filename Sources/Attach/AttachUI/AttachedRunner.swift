@@ -1,6 +1,7 @@
 import AttachCore
 import AttachReports
 import Debugger
+import Localization
 import Narrators
 import RaftSim
 import Visualizer
@@ -192,16 +193,17 @@ final class AttachedRunner: AttachedNodes, @unchecked Sendable {
             if let stop = run(&session, until: condition, by: end, isTickByTick: isTickByTick) {
                 return .advanced(until: stop)
             }
-            let message = l10n.say("notice.notWithin", ["condition": condition, "span": span])
+            let message = l10n.say("notice.notWithin", "condition" => condition, "span" => span)
             return session.hasStoppingFinding ? .advanced(until: nil) : .failed(message: message)
         case .step(let count, .tick):
             end = VirtualTime(
-                microseconds: (end.microseconds / tick + min(count, 1_000_000)) * tick)
+                microseconds: (end.microseconds / Int64(tick) + Int64(min(count, 1_000_000)))
+                    * Int64(tick))
         case .run(let span): end = world.now + span
         default: break
         }
         guard end <= tip.time + Command.patience else {
-            return .failed(message: l10n.say("live.tooFar", ["span": Command.patience]))
+            return .failed(message: l10n.say("live.tooFar", "span" => Command.patience))
         }
         while move(&session, until: end), !session.hasStoppingFinding {}
         if failure == nil, !session.hasStoppingFinding { session.history?.advance(to: end) }
@@ -231,6 +233,7 @@ extension SessionRunner {
     /// Why nothing can happen at the cursor; nil unless a finding has stopped the cluster there.
     fileprivate func stopReason(_ l10n: Localizer) -> String? {
         guard hasStoppingFinding else { return nil }
-        return l10n.say("live.stopped", ["back": l10n.key(.stepBack), "goOn": l10n.key(.overrule)])
+        return l10n.say(
+            "live.stopped", "back" => l10n.key(.stepBack), "goOn" => l10n.key(.overrule))
     }
 }

@@ -1,6 +1,7 @@
 import AttachCore
 import AttachReports
 import Debugger
+import Localization
 import Narrators
 import RaftSim
 import Visualizer
@@ -85,14 +86,12 @@ package final class AttachedSession: ClusterBackend, @unchecked Sendable {
         let l10n = model.l10n
         let keys = l10n.say(
             "live.keys",
-            [
-                "step": l10n.key(.stepForward), "back": l10n.key(.stepBack),
-                "timeout": l10n.key(.campaign),
-                "why": l10n.key(.why), "rebuild": l10n.key(.rebuild),
-            ])
+            "step" => l10n.key(.stepForward), "back" => l10n.key(.stepBack),
+            "timeout" => l10n.key(.campaign),
+            "why" => l10n.key(.why), "rebuild" => l10n.key(.rebuild))
         // A folder or a command would leave no room for the keys in the title row.
         let title = l10n.say(
-            "live.title", ["name": PrintedOutput.line(driver.greeting.name, limit: 24)])
+            "live.title", "name" => PrintedOutput.line(driver.greeting.name, limit: 24))
         var welcome = page(title, driver.code.notes + ["", keys])
         welcome.isWelcome = true
         model.open(welcome)
@@ -116,11 +115,12 @@ package final class AttachedSession: ClusterBackend, @unchecked Sendable {
             let keys = (l10n.key(.why), l10n.key(.rebuild), l10n.key(.overrule))
             // The headline has the finding.
             model.showNotice(
-                l10n.say("live.afterFinding", ["why": keys.0, "rebuild": keys.1, "goOn": keys.2]))
+                l10n.say(
+                    "live.afterFinding", "why" => keys.0, "rebuild" => keys.1, "goOn" => keys.2))
         } else if let finding, finding.isDoubtful, finding != before.finding,
             driver.stepCount > before.steps
         {
-            model.showNotice(l10n.say("live.warning", ["finding": finding.says]))
+            model.showNotice(l10n.say("live.warning", "finding" => finding.says))
         } else {
             return false
         }
@@ -145,7 +145,7 @@ package final class AttachedSession: ClusterBackend, @unchecked Sendable {
     }
 
     private func showBuilding(in model: inout Model) {
-        model.showNotice(model.l10n.say("live.building", ["name": name]))
+        model.showNotice(model.l10n.say("live.building", "name" => name))
     }
 
     private func replay(on outcome: BackgroundBuild.Outcome, in model: inout Model) {
@@ -156,7 +156,7 @@ package final class AttachedSession: ClusterBackend, @unchecked Sendable {
         do { code = try outcome.get() } catch {
             let lines = error.message.split(separator: "\n", omittingEmptySubsequences: false).map(
                 String.init)
-            let advice = l10n.say("live.buildAgain", ["key": l10n.key(.rebuild)])
+            let advice = l10n.say("live.buildAgain", "key" => l10n.key(.rebuild))
             return model.open(page(l10n.say("live.buildFailed"), lines + ["", advice]))
         }
         let kept = unfinished?.stepCount == driver.stepCount ? unfinished?.replay : nil

@@ -1,5 +1,6 @@
 import AttachCore
 import AttachTrials
+import Localization
 import Narrators
 
 /// A statement or a field at which the debugger stops.
@@ -78,11 +79,11 @@ struct BreakpointParser: Localizing {
                 return [.line(location: "\(own.first?.file[...] ?? parts[0]):\(number)")]
             }
             guard !own.isEmpty else {
-                throw Refusal(reason: say("source.noFile", ["file": String(parts[0])]))
+                throw Refusal(reason: say("source.noFile", "file" => String(parts[0])))
             }
             let around = own.filter { $0.line <= number && number <= $0.lastLine }.byLine
             found = around.filter { $0.line == around.last?.line }
-            if found.isEmpty { throw Refusal(reason: say("source.noStatement", ["place": typed])) }
+            if found.isEmpty { throw Refusal(reason: say("source.noStatement", "place" => typed)) }
         } else if fields.contains(where: { $0.has(typed) }) {
             return [.field(typed)]
         } else {
@@ -92,10 +93,10 @@ struct BreakpointParser: Localizing {
             let owner = name.split { ".(*)".contains($0) }.dropLast().last ?? ""
             let methods = named.filter { $0.text.prefix { $0 != ")" }.hasSuffix(owner) }
             found = methods.isEmpty ? named : methods
-            if found.isEmpty { throw Refusal(reason: say("source.badBreakpoint", ["name": typed])) }
+            if found.isEmpty { throw Refusal(reason: say("source.badBreakpoint", "name" => typed)) }
         }
         guard !found.allSatisfy(\.isUnused) else {
-            throw Refusal(reason: say("source.neverCalled", ["function": found[0].function]))
+            throw Refusal(reason: say("source.neverCalled", "function" => found[0].function))
         }
         return Set(found.map(\.location)).sorted().map(Breakpoint.line)
     }

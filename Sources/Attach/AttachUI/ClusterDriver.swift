@@ -1,6 +1,7 @@
 import AttachCore
 import AttachReports
 import Debugger
+import Localization
 import Narrators
 import RaftSim
 import Visualizer
@@ -195,14 +196,15 @@ final class ClusterDriver {
         _ header: [String], _ steps: [StepWriter.Step], at microseconds: Int, _ point: Point,
         to runner: inout SessionRunner
     ) throws(Failure) {
-        let progress = { self.narrator.l10n.say("live.running", ["step": self.stepCount + 1]) }
+        let progress = { self.narrator.l10n.say("live.running", "step" => self.stepCount + 1) }
         guard longTask?.proceeds(progress()) != false else { throw .canceled }
         let (requests, finding) = (steps.flatMap(\.requests), steps.last?.finding)
         details.append((requests, finding))
         let source = sourceRecorder?.parts(of: requests, finding, step: details.count)
         let lines = header + steps.flatMap(\.lines) + (source ?? [])
         let time = max(
-            VirtualTime(microseconds: microseconds), runner.history?.branch.tip.time ?? .start)
+            VirtualTime(microseconds: Int64(microseconds)),
+            runner.history?.branch.tip.time ?? .start)
         // A line of a script is limited, and quoting may make it several times longer.
         var room = SessionLimits.lineBytes / 4
         let text = lines.filter { line in

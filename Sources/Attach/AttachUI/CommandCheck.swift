@@ -1,5 +1,6 @@
 import AttachCore
 import AttachReports
+import Localization
 import Narrators
 import RaftSim
 
@@ -24,7 +25,7 @@ struct CommandCheck: Localizing {
         case .elect: return after.electedCount > before.electedCount ? nil : say("live.notElected")
         case .timeout(let node):
             return hasSent || after[node].state != before[node].state
-                ? nil : say("live.noTimeout", ["node": node])
+                ? nil : say("live.noTimeout", "node" => node)
         default: return nil
         }
     }
@@ -49,10 +50,10 @@ struct CommandCheck: Localizing {
             .batch where !cluster.setup.hasStore:
             return say("live.needsStore")
         case .task(let node):
-            return cluster.tasks(of: node).isEmpty ? say("live.noTask", ["node": node]) : nil
+            return cluster.tasks(of: node).isEmpty ? say("live.noTask", "node" => node) : nil
         case .compact where cluster.setup.hasStore: return say("live.storeCompacts")
         case .compact where cluster.greeting.stage < .snapshots:
-            return say("live.notYet", ["command": "compact"])
+            return say("live.notYet", "command" => "compact")
         case .settle(let group) where !cluster.hasDueMessage(among: group):
             return say("live.nothingDue")
         case .heal(let node):
@@ -71,13 +72,13 @@ struct CommandCheck: Localizing {
             return AttachNarrator(l10n).message(unknownPoint: point, cluster.greeting)
         case .stabilize(let group, _)
         where !group.isEmpty && 2 * group.count <= cluster.allNodes.count:
-            return say("attach.noMajority", ["nodes": l10n.series(group)])
+            return say("attach.noMajority", "nodes" => l10n.series(group))
         case .restart(let node) where cluster[node].hasFailed:
-            return say("live.hasFailed", ["node": node, "key": l10n.key(.rebuild)])
+            return say("live.hasFailed", "node" => node, "key" => l10n.key(.rebuild))
         case .propose(let node?, _), .timeout(let node), .tick(let node?, _), .crash(let node),
             .compact(let node), .pause(let node, _), .burst(let node?, _),
             .crashBeforeWrite(let node, _), .batch(let node, _):
-            return cluster[node].isUp ? nil : say("screen.isDown", ["node": node])
+            return cluster[node].isUp ? nil : say("screen.isDown", "node" => node)
         default: return nil
         }
     }

@@ -1,6 +1,7 @@
 import AttachCore
 import AttachReports
 import Debugger
+import Localization
 import Narrators
 import RaftSim
 import Visualizer
@@ -121,7 +122,7 @@ package struct CommandFile {
             result.notes.append(
                 l10n.say(
                     isRecorded ? "live.idleCommand" : "live.idleLine",
-                    ["line": line.number, "command": text, "reason": reason]))
+                    "line" => line.number, "command" => text, "reason" => reason))
         }
         for var item in narration {
             item.commandCount = commandCounts[item.commandCount]

@@ -1,5 +1,6 @@
 import AttachCore
 import AttachReports
+import Localization
 import Narrators
 import RaftSim
 
@@ -26,14 +27,14 @@ struct CommandTranslator: Localizing {
         ]
         if greeting.hasStore, stages[name] == .snapshots { return l10n.say("live.storeCompacts") }
         if let stage = stages[name] {
-            return stage > greeting.stage ? l10n.say("live.notYet", ["command": name]) : nil
+            return stage > greeting.stage ? l10n.say("live.notYet", "command" => name) : nil
         }
         return switch name {
         case "campaign", "beat": nil
         case "add", "change": l10n.say("live.noMembership")
-        case "break", "mend": l10n.say("live.noBugs", ["key": l10n.key(.rebuild)])
+        case "break", "mend": l10n.say("live.noBugs", "key" => l10n.key(.rebuild))
         case _ where ScheduleParser.commandNames.contains(name): nil
-        default: l10n.say("live.unsupported", ["command": name])
+        default: l10n.say("live.unsupported", "command" => name)
         }
     }
 
@@ -81,7 +82,7 @@ struct CommandTranslator: Localizing {
             let applied = cluster.applied(at: node)
             guard index == applied else {
                 throw Refusal(
-                    reason: say("live.compactsApplied", ["node": node, "index": applied]))
+                    reason: say("live.compactsApplied", "node" => node, "index" => applied))
             }
             return [.compact(node)]
         case .partition(let sides):
@@ -96,13 +97,13 @@ struct CommandTranslator: Localizing {
                 throw refusal(.noSuchMessage)
             }
             return [.message(MessageAction(order), selection)]
-        default: throw Refusal(reason: say("live.unsupported", ["command": "\(command)"]))
+        default: throw Refusal(reason: say("live.unsupported", "command" => "\(command)"))
         }
     }
 
     private func checked(_ count: Int, atMost limit: Int) throws(Refusal) -> Int {
         guard count <= limit else {
-            throw Refusal(reason: say("live.tooMany", ["limit": limit]), isOverLimit: true)
+            throw Refusal(reason: say("live.tooMany", "limit" => limit), isOverLimit: true)
         }
         return count
     }
@@ -112,7 +113,7 @@ struct CommandTranslator: Localizing {
         let limit = 3_600_000
         guard milliseconds <= limit else {
             let span = Duration.milliseconds(limit)
-            throw Refusal(reason: say("live.tooFar", ["span": span]), isOverLimit: true)
+            throw Refusal(reason: say("live.tooFar", "span" => span), isOverLimit: true)
         }
         let all = max(milliseconds, 1)
         let most = ScheduleParser.longestWait
@@ -149,7 +150,7 @@ extension MessageAction {
             case .hold: .hold
             case .release: .release
             case .delay(let span):
-                .delay(milliseconds: min(max(span.microseconds / 1_000, 1), 60_000))
+                .delay(milliseconds: Int(min(max(span.microseconds / 1_000, 1), 60_000)))
             }
     }
 }

@@ -1,6 +1,7 @@
 import AttachCore
 import AttachReports
 import AttachTrials
+import Localization
 import Narrators
 import RaftSim
 import Visualizer
@@ -60,7 +61,7 @@ package final class SourceRecorder {
         let steps = l10n.series(zip(starts, ends).map { $0 == $1 ? "\($0)" : "\($0)-\($1)" })
         let notes: [(Bool, String)] = [
             (run.trace(0) == nil, l10n.say("source.notSaved")),
-            (!missing.isEmpty, l10n.say("source.missing", count: missing.count, ["steps": steps])),
+            (!missing.isEmpty, l10n.say("source.missing", count: missing.count, "steps" => steps)),
             (!shortened.isEmpty, l10n.say("source.shortened", count: shortened.count)),
         ]
         return notes.filter(\.0).map(\.1)

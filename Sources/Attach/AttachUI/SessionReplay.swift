@@ -1,4 +1,5 @@
 import AttachCore
+import Localization
 import Narrators
 import RaftSim
 
@@ -69,13 +70,13 @@ struct SessionReplay {
         runner.history?.go(toStep: failure ?? new.step(like: cursorStep, of: old))
         let isCutShort = zip(branches, replayed).contains { $1.entries.count < $0.entries.count }
         var (lines, isGone) = verdict(on: new, after: old, l10n)
-        if old.id != cursorBranch { lines.append(l10n.say("live.onBranch", ["branch": new.name])) }
+        if old.id != cursorBranch { lines.append(l10n.say("live.onBranch", "branch" => new.name)) }
         lines += otherFailures(in: replayed, than: new, l10n)
         if let sentence = departure(of: new, from: old, in: runner.history, l10n) {
             lines.append(sentence)
         }
-        if isCutShort { lines.append(l10n.say("live.cutShort", ["key": l10n.key(.rebuild)])) }
-        if isGone { lines.append(l10n.say("live.fuzzAgain", ["arguments": arguments])) }
+        if isCutShort { lines.append(l10n.say("live.cutShort", "key" => l10n.key(.rebuild))) }
+        if isGone { lines.append(l10n.say("live.fuzzAgain", "arguments" => arguments)) }
         return (runner, lines, isCutShort)
     }
 
@@ -88,7 +89,7 @@ struct SessionReplay {
             guard let failure = branch.lastFailure, named.insert(failure.name).inserted else {
                 return nil
             }
-            return l10n.say("live.failsToo", ["branch": branch.name, "finding": failure.says])
+            return l10n.say("live.failsToo", "branch" => branch.name, "finding" => failure.says)
         }
     }
 
@@ -105,13 +106,13 @@ struct SessionReplay {
         var named: Set<String> = []
         let found = candidates.compactMap(\.self).filter { named.insert($0.name).inserted }
         if found.isEmpty {
-            let gone = wanted.map { l10n.say("live.gone", ["finding": $0.says]) }
+            let gone = wanted.map { l10n.say("live.gone", "finding" => $0.says) }
             return ([gone ?? l10n.say("live.noFinding")], gone != nil)
         }
         let lines = found.map { finding in
             branches.flatMap(\.findings).contains { $0.name == finding.name }
-                ? l10n.say("live.stillThere", ["finding": finding.says])
-                : l10n.say("live.newFinding", ["finding": finding.says])
+                ? l10n.say("live.stillThere", "finding" => finding.says)
+                : l10n.say("live.newFinding", "finding" => finding.says)
         }
         return (lines, false)
     }
@@ -127,9 +128,9 @@ struct SessionReplay {
         switch new.entries[found.entry].command {
         // Playing adds such commands, which the user has never seen.
         case .start, .resume, .run(.step), .run(.tick(nil, _)):
-            return l10n.say("live.departs", ["time": time])
+            return l10n.say("live.departs", "time" => time)
         case .run(let command):
-            return l10n.say("live.departsDuring", ["time": time, "command": "\(command)"])
+            return l10n.say("live.departsDuring", "time" => time, "command" => "\(command)")
         }
     }
 }

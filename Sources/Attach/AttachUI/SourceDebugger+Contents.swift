@@ -1,6 +1,7 @@
 import AttachCore
 import AttachReports
 import AttachTrials
+import Localization
 import Narrators
 import RaftSim
 import TerminalUI
@@ -119,7 +120,7 @@ extension Trace {
             heading.heading = PrintedOutput.line(
                 format.l10n.say(
                     "source.goroutine",
-                    ["number": line.thread, "function": line.function, "file": line.file]),
+                    "number" => line.thread, "function" => line.function, "file" => line.file),
                 limit: 200)
             return [heading, row]
         }

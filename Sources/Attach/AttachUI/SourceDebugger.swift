@@ -2,6 +2,7 @@ import AttachCore
 import AttachReports
 import AttachTrials
 import Debugger
+import Localization
 import Narrators
 import RaftSim
 import TerminalUI
@@ -52,7 +53,7 @@ package final class SourceDebugger: SourcePane, @unchecked Sendable {
             (driver, branch, stepCount, shownStep) = (new, history.current, 0, -1)
             run = TracedRun(on: new?.code.tracer.adapter)
             run.proceeds = { [longTask, l10n = model.l10n] in
-                longTask.proceeds(l10n.say("source.tracingStep", ["step": $0]))
+                longTask.proceeds(l10n.say("source.tracingStep", "step" => $0))
             }
             (recorded, focuses) = (RecordedSource(new == nil ? history : nil), [:])
         }
@@ -213,7 +214,8 @@ package final class SourceDebugger: SourcePane, @unchecked Sendable {
         let calls = Set(lines.filter { $0.caller == cursor.line }.map(\.start))
         if calls.isEmpty || folded.contains(line.start) {
             if folded.remove(line.start) == nil {
-                folded.insert(line.start); cursor.line = line.caller ?? line.start
+                folded.insert(line.start)
+                cursor.line = line.caller ?? line.start
             }
         } else {
             calls.isDisjoint(with: folded) ? folded.formUnion(calls) : folded.subtract(calls)
@@ -228,18 +230,18 @@ package final class SourceDebugger: SourcePane, @unchecked Sendable {
             else { return model.showError(l10n.say("source.noValue")) }
             trail.append((from, 0))
             go(to: place, in: &model)
-            return model.showNotice(l10n.say("source.scheduled", ["step": shownStep]))
+            return model.showNotice(l10n.say("source.scheduled", "step" => shownStep))
         }
         let isWrittenHere: Bool = run[from]?.writes.contains(where: value.overlaps) == true
         if !showsFields, isWrittenHere, let line = run[from], line.kind != .call {
             if line.operation == .take {
-                return model.showNotice(l10n.say("source.received", ["name": value.name]))
+                return model.showNotice(l10n.say("source.received", "name" => value.name))
             }
             let isDeclaredHere: Bool =
                 value.old == nil && value.field == nil && !line.reads.contains(value)
             // An earlier write would belong to another pass of a loop.
             if isDeclaredHere {
-                return model.showError(l10n.say("source.noOrigin", ["name": value.name]))
+                return model.showError(l10n.say("source.noOrigin", "name" => value.name))
             }
         }
         // A parameter comes from the caller, and not from an earlier line.
@@ -251,7 +253,7 @@ package final class SourceDebugger: SourcePane, @unchecked Sendable {
         else {
             let isPassed = origin?.place == from
             return model.showError(
-                l10n.say(isPassed ? "source.fromAdapter" : "source.noOrigin", ["name": value.name]))
+                l10n.say(isPassed ? "source.fromAdapter" : "source.noOrigin", "name" => value.name))
         }
         trail.append((from, showsFields ? 0 : operand))
         go(to: place, in: &model)
@@ -264,10 +266,10 @@ package final class SourceDebugger: SourcePane, @unchecked Sendable {
         let isOwn = run.requests[place.request].node == run.requests[from.request].node
         var notice = l10n.say(
             isOwn ? "source.origin" : "source.sent",
-            ["name": value.name, "step": shownStep, "key": l10n.key(.back)])
+            "name" => value.name, "step" => shownStep, "key" => l10n.key(.back))
         if let save = loss?.save, let location = run[save]?.location {
             let step = run.requests[save.request].step
-            notice += " " + l10n.say("source.lastSave", ["place": location, "step": step])
+            notice += " " + l10n.say("source.lastSave", "place" => location, "step" => step)
         }
         model.showNotice(notice)
     }
@@ -276,7 +278,7 @@ package final class SourceDebugger: SourcePane, @unchecked Sendable {
         guard let folder = driver?.code.tracer.folder, let line = run[cursor], let edit
         else { return model.showError(model.l10n.say("source.noEditor")) }
         model.leaveScreen { edit(folder + line.file, line.number) }
-        model.showNotice(model.l10n.say("source.edited", ["key": model.l10n.key(.rebuild)]))
+        model.showNotice(model.l10n.say("source.edited", "key" => model.l10n.key(.rebuild)))
     }
 
     // MARK: Breakpoints
@@ -299,7 +301,8 @@ package final class SourceDebugger: SourcePane, @unchecked Sendable {
         }
         let (l10n, list) = (model.l10n, breakpoints.map(\.name).joined(separator: ", "))
         let (forward, back) = (l10n.key(.storyForward), l10n.key(.storyBack))
-        let all = l10n.say("source.breakpoints", ["list": list, "forward": forward, "back": back])
+        let all = l10n.say(
+            "source.breakpoints", "list" => list, "forward" => forward, "back" => back)
         model.showNotice(list.isEmpty ? l10n.say("source.noBreakpoints") : all)
     }
 
@@ -322,7 +325,7 @@ package final class SourceDebugger: SourcePane, @unchecked Sendable {
         let moved = breakpoints.map { $0.following(from: old?.sites ?? [], to: new?.sites ?? []) }
         defer { breakpoints = moved.compactMap(\.self) }
         return zip(breakpoints, moved).filter { $1 == nil }.map {
-            l10n.say("source.breakpointGone", ["name": $0.0.name])
+            l10n.say("source.breakpointGone", "name" => $0.0.name)
         }
     }
 
@@ -361,7 +364,7 @@ package final class SourceDebugger: SourcePane, @unchecked Sendable {
 
     private func stop(at place: Place, in model: inout Model) {
         go(to: place, in: &model)
-        model.showNotice(model.l10n.say("source.stopped", ["place": run[place]?.location ?? ""]))
+        model.showNotice(model.l10n.say("source.stopped", "place" => run[place]?.location ?? ""))
     }
 }
 

@@ -43,7 +43,7 @@ package struct Scenario: Hashable, Sendable {
     }
 
     /// The names of the marks in the script, in order.
-    package var marks: [String] { lines.after("mark \"").map(\.upToQuote) }
+    package var marks: [String] { lines.after("mark \"").map { $0.upToQuote } }
 
     // MARK: Lines
 

@@ -29,12 +29,12 @@ package enum ScenarioLibrary {
                 }, style: group.style, unlisted: group.unlisted)
         }
 
-    package static let all: [Scenario] = groups.flatMap(\.scenarios)
+    package static let all: [Scenario] = groups.flatMap { $0.scenarios }
 
     /// What a search reads of each lesson, by its name.
     package static let words: [String: LessonSearch.Lesson] = Dictionary(
         entries.map { ($0.name, $0.lessonWords) }
-    ) { first, _ in first }.compactMapValues(\.self)
+    ) { first, _ in first }.compactMapValues { $0 }
 
     /// The group with this name, or else the lessons in this folder.
     package static func group(named name: String) -> ScenarioGroup? {
@@ -83,7 +83,7 @@ package struct FileGroup: Sendable {
     /// comment.
     package static func all(in list: String) -> [FileGroup] {
         list.split(separator: "\n", omittingEmptySubsequences: false).filter { !$0.hasPrefix("#") }
-            .split(whereSeparator: \.isEmpty)
+            .split(whereSeparator: { $0.isEmpty })
             .map { lines in
                 let head = lines[lines.startIndex].split(separator: ":", maxSplits: 1)
                 let words: [String] = head[0].split(separator: " ").map(String.init)

@@ -5,7 +5,7 @@ package struct ObservedLine: Sendable {
     /// Its number in the log.
     package var number: Int
     /// When the line was written, in microseconds; 0 if it has no time.
-    package var time: Int
+    package var time: Int64
     /// The line's text, without its time.
     package var text: String
     package var meaning: Meaning
@@ -35,7 +35,7 @@ package struct ObservedLine: Sendable {
         }
     }
 
-    package init(number: Int, time: Int, text: String, meaning: Meaning) {
+    package init(number: Int, time: Int64, text: String, meaning: Meaning) {
         self.number = number
         self.time = time
         self.text = text

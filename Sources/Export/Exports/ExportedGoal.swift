@@ -1,3 +1,4 @@
+import Localization
 import Narrators
 import RaftSim
 import Visualizer
@@ -19,11 +20,11 @@ struct ExportedGoal {
 
     func request(_ l10n: Localizer) -> String {
         switch (task, timeLimit) {
-        case (nil, nil): l10n.say("page.task", ["goal": condition])
-        case (nil, let time?): l10n.say("page.taskWithin", ["goal": condition, "time": time])
-        case (let task?, nil): l10n.say("page.wordedTask", ["task": task])
+        case (nil, nil): l10n.say("page.task", "goal" => condition)
+        case (nil, let time?): l10n.say("page.taskWithin", "goal" => condition, "time" => time)
+        case (let task?, nil): l10n.say("page.wordedTask", "task" => task)
         case (let task?, let time?):
-            l10n.say("page.wordedTaskWithin", ["task": task, "time": time])
+            l10n.say("page.wordedTaskWithin", "task" => task, "time" => time)
         }
     }
 }

@@ -1,3 +1,4 @@
+import Localization
 import Narrators
 import RaftSim
 
@@ -77,6 +78,6 @@ struct MainEventCaptions {
         let headline: Headline = CommentaryFormatter(l10n).headline(.event(main), in: history) {
             HeadlineFormatter(l10n).headline(of: history.world, history.events, tellsNext: false)
         }
-        return l10n.say("export.eventCaption", ["event": headline.text])
+        return l10n.say("export.eventCaption", "event" => headline.text)
     }
 }

@@ -1,3 +1,4 @@
+import Localization
 import Narrators
 import RaftSim
 import Visualizer
@@ -28,11 +29,11 @@ struct ScriptedInput {
         let brief = l10n.nodeNames.displaying(command?.withoutDefaults.description ?? line)
         return brief.split(separator: " ", omittingEmptySubsequences: false).map { word in
             if case .message(let number, _) = input, word == "m\(number)" {
-                return l10n.say("export.message", ["number": number])
+                return l10n.say("export.message", "number" => number)
             }
             let size = word.dropFirst()
             let isFiller = word.first == "@" && size.first?.isNumber == true
-            return isFiller ? l10n.say("export.filler", ["size": size]) : String(word)
+            return isFiller ? l10n.say("export.filler", "size" => size) : String(word)
         }.joined(separator: " ")
     }
 }

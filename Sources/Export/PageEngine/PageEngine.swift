@@ -25,8 +25,7 @@ final class PageEngine {
         case "text": terminal.keys += word(1).map { $0.isNewline ? .enter : .character($0) }
         case "paste": terminal.keys.append(.paste(String(word(1).map { $0.isNewline ? "\n" : $0 })))
         case "mouse":
-            let kinds: [MouseEvent.Kind] = [.click, .rightClick, .wheelUp, .wheelDown]
-            guard let kind = kinds.first(where: { "\($0)" == word(1) }) else { break }
+            guard let kind = MouseEvent.Kind(rawValue: word(1)) else { break }
             terminal.keys.append(.mouse(MouseEvent(kind, at: Point(x: number(2), y: number(3)))))
         case "open":
             let opening = PageOpening(

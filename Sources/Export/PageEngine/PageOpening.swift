@@ -1,3 +1,5 @@
+import Localization
+
 /// Makes the model for a page's request to open something.
 struct PageOpening {
     enum Kind: String {
@@ -68,7 +70,7 @@ struct PageOpening {
         }
         guard kind == .lesson else { return isContinued ? try resume() : try open(text, as: nil) }
         guard let lesson = ScenarioLibrary.named(text) else {
-            throw .error(l10n.say("host.noSuchLesson", ["name": TextMetrics.escaped(text)]))
+            throw .error(l10n.say("host.noSuchLesson", "name" => TextMetrics.escaped(text)))
         }
         return try open(lesson.text(in: l10n.catalog), as: lesson.name)
     }
@@ -141,7 +143,7 @@ struct PageOpening {
 
     private func checkCluster(of walkthrough: Walkthrough) throws(Notice) {
         guard walkthrough.runner.history == nil else { return }
-        throw .error(l10n.say("cli.file.noCluster", ["file": l10n.say("host.script")]))
+        throw .error(l10n.say("cli.file.noCluster", "file" => l10n.say("host.script")))
     }
 
     private func parse(_ script: String) throws(Notice) -> Session {

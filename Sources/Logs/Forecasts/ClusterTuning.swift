@@ -31,7 +31,7 @@ package struct ClusterTuning: Hashable, Sendable {
     func check() throws(Conflict) {
         guard
             ClusterTuning.heartbeatsInTimeout.contains(
-                election.microseconds / heartbeat.microseconds)
+                Int(election.microseconds / heartbeat.microseconds))
         else { throw .timeouts(heartbeat: heartbeat, election: election) }
         guard latency * ClusterTuning.tripsInTimeout <= election else {
             throw .slowLinks(latency: latency, election: election)
@@ -43,7 +43,7 @@ package struct ClusterTuning: Hashable, Sendable {
         var options = Options.ofNewSession
         // etcd counts time in whole heartbeats.
         (options.heartbeat, options.tick) = (1, heartbeat)
-        options.election = election.microseconds / options.tick.microseconds
+        options.election = Int(election.microseconds / options.tick.microseconds)
         options.latency = DurationRange(low: .microseconds(latency.microseconds / 2), high: latency)
         (options.prevote, options.checkquorum) = (preVote, checkQuorum)
         options.gcTick = .zero

@@ -47,7 +47,8 @@ package struct EpisodeRun {
         shiftClocks(&random)
         let preparations = history.count
         // The episode starts at a random point between heartbeats and between quorum checks.
-        let phase = Duration.milliseconds(random.next(below: tuning.election.microseconds / 1_000))
+        let phase = Duration.milliseconds(
+            random.next(below: Int(tuning.election.microseconds / 1_000)))
         world.advance(to: world.now + tuning.election + phase, into: &unusedTrace)
         sample()
         history.removeSubrange(preparations...)

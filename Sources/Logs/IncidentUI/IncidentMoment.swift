@@ -1,4 +1,5 @@
 import Incidents
+import Localization
 import LogChecker
 import LogReports
 import Narrators
@@ -47,7 +48,7 @@ struct IncidentMoment {
         entries.sort { $0.time < $1.time }
         let lines = entries.map { entry in
             ObservedLine(
-                number: entry.line, time: Int((entry.time - entries[0].time) * 1e6),
+                number: entry.line, time: Int64((entry.time - entries[0].time) * 1e6),
                 text: entry.text, meaning: entry.event.map { .event($0) } ?? .note)
         }
         var plan = ClusterPlan(nodes: members.count, seed: 1, pace: .observed)
@@ -64,7 +65,7 @@ struct IncidentMoment {
         model.begin(watching: mark)
         let renamed = zip(short, names).filter { $0 != $1 }.map { " \($0) = \($1)" }
         model.showNotice(
-            narrator.say("incident.screen.moment", ["time": mark]) + renamed.joined(separator: ","))
+            narrator.say("incident.screen.moment", "time" => mark) + renamed.joined(separator: ","))
         return model
     }
 

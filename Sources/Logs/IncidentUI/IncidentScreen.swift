@@ -1,4 +1,5 @@
 import Incidents
+import Localization
 import LogReports
 import Narrators
 import TerminalUI
@@ -107,7 +108,7 @@ package struct IncidentScreen: Localizing {
         case .enter:
             if let clusterModel { return .open(clusterModel) }
             notice = say("incident.screen.noMoment")
-        default: notice = say("incident.screen.noKey", ["key": key.name])
+        default: notice = say("incident.screen.noKey", "key" => key.name)
         }
         return nil
     }

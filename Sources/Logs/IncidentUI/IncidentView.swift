@@ -1,4 +1,5 @@
 import Incidents
+import Localization
 import LogReports
 import Narrators
 import TerminalUI
@@ -56,7 +57,7 @@ struct IncidentView: View, Localizing {
 
     private func renderHead(in rect: Rect, on buffer: inout ScreenBuffer) {
         let position = screen.mark.map {
-            say("incident.screen.place", ["number": $0 + 1, "all": screen.marks.count])
+            say("incident.screen.place", "number" => $0 + 1, "all" => screen.marks.count)
         }
         let badges = [position, screen.isLive ? say("incident.screen.live") : nil]
         let room = rect.width - 5 - TextMetrics.width(position ?? badges[1] ?? "")

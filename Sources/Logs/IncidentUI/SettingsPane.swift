@@ -1,5 +1,6 @@
 import Forecasts
 import Incidents
+import Localization
 import LogReports
 import Narrators
 import RaftSim
@@ -75,7 +76,7 @@ package struct SettingsPane: View, Localizing {
         guard size.height >= SettingsPane.minimumHeight else { return panel }
         panel.lines = report.lines(width: size.width)
         if let table = report.table {
-            panel.note = say("forecast.screen.runs", ["runs": forecast.runs])
+            panel.note = say("forecast.screen.runs", "runs" => forecast.runs)
             panel.lines =
                 table.parts(width: size.width)[0].lines
                 + [StyledLine("  " + say("forecast.notModelled"), .textDim)]

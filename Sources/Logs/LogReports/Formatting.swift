@@ -10,14 +10,14 @@ extension Localizing {
     func duration(_ seconds: Double, hasWholeSeconds: Bool = false) -> String {
         let whole = Int(seconds.rounded())
         if whole >= 7200 {
-            return say("incident.hours", ["hours": whole / 3600, "minutes": whole / 60 % 60])
+            return say("incident.hours", "hours" => whole / 3600, "minutes" => whole / 60 % 60)
         }
         if whole >= 100 {
-            return say("incident.minutes", ["minutes": whole / 60, "seconds": whole % 60])
+            return say("incident.minutes", "minutes" => whole / 60, "seconds" => whole % 60)
         }
         let isWhole = hasWholeSeconds && seconds == Double(whole)
         return say(
             "incident.seconds",
-            ["seconds": isWhole ? "\(whole)" : max(0, seconds).fixed(seconds < 0.1 ? 3 : 1)])
+            "seconds" => isWhole ? "\(whole)" : max(0, seconds).fixed(seconds < 0.1 ? 3 : 1))
     }
 }

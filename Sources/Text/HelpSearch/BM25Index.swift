@@ -235,7 +235,7 @@ struct BM25Index: Sendable {
         // IDs and units, such as `8211f1d0` and `GB`, do not change the subject.
         let unknown = concepts.filter { $0.number >= known.count }
             .map { tokenizer.stems[$0.number] }
-        return (concepts, unknown.count { $0.utf8.count > 2 && $0.utf8.allSatisfy(\.isLetter) })
+        return (concepts, unknown.count { $0.utf8.count > 2 && $0.utf8.allSatisfy { $0.isLetter } })
     }
 
     private func rarity(of concept: Int) -> Double {

@@ -60,7 +60,7 @@ package struct HelpIndex: Sendable {
         guard name.count > 3,
             name.allSatisfy({ $0.isLetter || $0.isNumber || "-_.()".contains($0) })
         else { return ([], false) }
-        let lessons: [LessonSearch.Lesson] = entries.compactMap(\.lessonWords)
+        let lessons: [LessonSearch.Lesson] = entries.compactMap { $0.lessonWords }
         let search = LessonSearch(name)
         let matches = search.matches(in: lessons).prefix(limit)
         let places = matches.map {
@@ -83,7 +83,7 @@ package struct HelpIndex: Sendable {
     /// The English words for the glossary's terms in a Chinese question, along with the question's
     /// own Latin words. Any other question stays as it is.
     package func inEnglish(_ question: String) -> String {
-        guard question.unicodeScalars.contains(where: \.properties.isIdeographic),
+        guard question.unicodeScalars.contains(where: { $0.properties.isIdeographic }),
             let glossary = wordings.first(where: { $0.name == "CHINESE" })
         else { return question }
         var text: String = question
@@ -115,7 +115,7 @@ package struct HelpIndex: Sendable {
         guard text.utf8.count <= 300 else { return ([], ranked) }
         var lookup = HelpLookup(text, entries: entries, wordings: wordings)
         let aboutRaft = further.filter { $0.entry.kind != .use && $0.entry.kind.isProse }
-        let closeMatches = aboutRaft.filter(\.isClose)
+        let closeMatches = aboutRaft.filter { $0.isClose }
         for found in [lookup.symbols, lookup.labels] where !found.isEmpty {
             return (found, closeMatches)
         }
@@ -133,7 +133,7 @@ package struct HelpIndex: Sendable {
     private func ranked(_ text: String) -> [HelpMatch] {
         let message = PastedError(text)
         // In a pasted log, only error messages and test names count.
-        let isLog = text.utf8.count > 600 || text.split(whereSeparator: \.isNewline).count > 2
+        let isLog = text.utf8.count > 600 || text.split(whereSeparator: { $0.isNewline }).count > 2
         let matches = isLog ? [] : index.matches(with: text)
         let nearness = isLog ? [] : nearness(to: text, matches)
         let asksForKey = !isLog && index.mentions("key screen", in: text)
@@ -163,7 +163,8 @@ package struct HelpIndex: Sendable {
 
     /// A question in lower case, with single spaces and without its question mark.
     private static func wording(of text: String) -> String {
-        let line = text.lowercased().split(whereSeparator: \.isWhitespace).joined(separator: " ")
+        let line = text.lowercased().split(whereSeparator: { $0.isWhitespace }).joined(
+            separator: " ")
         return line.count > 1 && line.hasSuffix("?") && !line.hasSuffix(" ?")
             ? String(line.dropLast()) : line
     }

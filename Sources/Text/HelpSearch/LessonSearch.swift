@@ -53,8 +53,8 @@ package struct LessonSearch {
             Array($0.utf8)
         }
         isCodeName =
-            words.count == 1 && query.dropFirst().contains(where: \.isUppercase)
-            && query.contains(where: \.isLowercase)
+            words.count == 1 && query.dropFirst().contains { $0.isUppercase }
+            && query.contains { $0.isLowercase }
     }
 
     /// The best first.

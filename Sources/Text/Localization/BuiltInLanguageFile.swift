@@ -11,7 +11,7 @@ final class BuiltInLanguageFile: Sendable {
 
     private struct State {
         var texts: [MessageKey: MessageCatalog.Text] = [:]
-        /// Each family's tables, until they are read.
+        /// Each family's lines, until they are read.
         var unread: Parts = [:]
         /// Each family's lines in the table `original`.
         var originals: Parts = [:]
@@ -27,18 +27,21 @@ final class BuiltInLanguageFile: Sendable {
         embeddedText("Languages/\(code).toml")
     }
 
-    /// Treats any `[` at the start of a line as a table header. A test checks that this is safe.
+    /// A comment such as `# [event]` begins a family, and the first table ends the messages. A test
+    /// checks that no text has a line that looks like either.
     init(code: String, over base: MessageCatalog?) {
         let file = Self.file(of: code)
-        let header = 0..<lengthBeforeText(file, "\n[")
+        let header = 0..<lengthBeforeText(file, "\n# [")
+        let messagesEnd: Int = lengthBeforeText(file, "\n[")
+        let fileEnd: Int = messagesEnd + lengthBeforeAny(file + messagesEnd, "")
         var state = State()
-        state.unread = Self.parts(beginningWith: "\n[", from: header.upperBound, of: file)
-        if let table = state.unread.removeValue(forKey: "original")?.first {
-            // It is the last table, so each later line that begins with a quote is its key.
-            state.originals = Self.parts(beginningWith: "\n\"", from: table.lowerBound, of: file)
+        state.unread = Self.parts(beginningWith: "\n# [", in: 0..<messagesEnd, of: file)
+        let tables = Self.parts(beginningWith: "\n[", in: messagesEnd..<fileEnd, of: file)
+        if let table = tables["original"]?.first {
+            state.originals = Self.parts(beginningWith: "\n\"", in: table, of: file)
         }
-        let summaries = state.unread.removeValue(forKey: "lessonSummary") ?? []
-        let lessons = state.unread.removeValue(forKey: "lessonText") ?? []
+        let summaries = tables["lessonSummary"] ?? []
+        let lessons = tables["lessonText"] ?? []
         if base == nil {
             translation = nil
         } else {
@@ -73,23 +76,25 @@ final class BuiltInLanguageFile: Sendable {
     }
 
     private func read(_ family: Substring, into state: inout State) {
-        guard let tables = state.unread.removeValue(forKey: family) else { return }
+        guard let lines = state.unread.removeValue(forKey: family) else { return }
         let file = Self.file(of: code)
         let originals: String = Self.text(state.originals[family] ?? [], of: file)
-        var source = LanguageFile(shipped: Self.text(tables, of: file) + "\n[original]" + originals)
+        var source = LanguageFile(shipped: Self.text(lines, of: file) + "\n[original]" + originals)
         if let base { source.entries = source.entries.filter { !source.isOutdated($0, in: base) } }
         source.addTexts(to: &state.texts, rule: PluralRule(of: code))
     }
 
-    /// Cuts the rest of the file before each `opening`: two characters, and then a family's name.
+    /// Cuts a range of the file before each `opening`, which a family's name follows.
     private static func parts(
-        beginningWith opening: String, from first: Int, of file: UnsafePointer<CChar>
+        beginningWith opening: String, in range: Range<Int>, of file: UnsafePointer<CChar>
     ) -> Parts {
         var parts: Parts = [:]
-        var start = first + lengthBeforeText(file + first, opening)
-        while file[start] != 0 {
-            let end = start + 1 + lengthBeforeText(file + start + 1, opening)
-            let name = start + 2..<start + 2 + lengthBeforeAny(file + start + 2, ".]")
+        var start = range.lowerBound + lengthBeforeText(file + range.lowerBound, opening)
+        while start < range.upperBound {
+            let next = start + 1 + lengthBeforeText(file + start + 1, opening)
+            let end = min(next, range.upperBound)
+            let nameStart = start + opening.utf8.count
+            let name = nameStart..<nameStart + lengthBeforeAny(file + nameStart, ".]")
             parts[text(name, of: file)[...], default: []].append(start..<end)
             start = end
         }

@@ -25,7 +25,7 @@ struct LanguageFile {
             switch key {
             case "original": originals = value.textsByKey
             case "lessonSummary": summaries = value.textsByKey
-            case "lessonText": lessons = value.table?.values.mapValues(\.textsByKey) ?? [:]
+            case "lessonText": lessons = value.table?.values.mapValues { $0.textsByKey } ?? [:]
             default: if let text = value.text { header[key] = text } else { add(value, at: key) }
             }
         }
@@ -109,7 +109,7 @@ private struct MessageCatalogReader {
             report(.noText, entry)
             return
         }
-        if let brace = text.templates.compactMap(\.badBrace).first {
+        if let brace = text.templates.compactMap({ $0.badBrace }).first {
             report(.badBrace(brace), entry)
             return
         }
@@ -124,10 +124,10 @@ private struct MessageCatalogReader {
         let sorted = unknown.sorted { $0.line < $1.line }
         guard let first = sorted.first, let base else { return }
         if sorted.count == 1 {
-            let nearest = SpellingSuggester.nearest(to: first.key, among: base.keys.map(\.key))
+            let nearest = SpellingSuggester.nearest(to: first.key, among: base.keys.map { $0.key })
             report(.unknownKey(nearest: nearest), first)
         } else {
-            let keys: [String] = sorted.map(\.key)
+            let keys: [String] = sorted.map { $0.key }
             problems.append(LanguageProblem(key: "", line: first.line, kind: .unknownKeys(keys)))
         }
     }
@@ -136,7 +136,7 @@ private struct MessageCatalogReader {
     private mutating func checkPlaceholders(
         of text: MessageCatalog.Text, known: [String], _ entry: LanguageFile.Entry
     ) -> Bool {
-        let used = Set(text.templates.flatMap(\.placeholders))
+        let used = Set(text.templates.flatMap { $0.placeholders })
         // A plural message gets a count even if the English wording does not show it.
         let count = base?.isPlural(MessageKey(entry.key)) == true ? ["count"] : []
         for name in used.subtracting(known + count).sorted() {
@@ -157,7 +157,9 @@ private struct MessageCatalogReader {
 
 extension TOMLValue {
     /// The strings of a table.
-    fileprivate var textsByKey: [String: String] { table?.values.compactMapValues(\.text) ?? [:] }
+    fileprivate var textsByKey: [String: String] {
+        table?.values.compactMapValues { $0.text } ?? [:]
+    }
 
     /// Nil if the value is neither a string, a list of strings nor a plural table.
     fileprivate func message(rule: PluralRule) -> MessageCatalog.Text? {

@@ -30,15 +30,15 @@ extension MessageCatalog {
 
     private func sentence(_ kind: LanguageProblem.Kind) -> String {
         switch kind {
-        case .noTOML(let error): say("language.noTOML", ["error": sentence(error)])
+        case .noTOML(let error): say("language.noTOML", "error" => sentence(error))
         case .unreadableLine(let error): sentence(error)
         case .unknownKey(let nearest): say("language.unknownKey") + hint(nearest)
         case .unknownKeys(let keys): sentence(unknownKeys: keys)
         case .noText: say("language.noText")
-        case .badBrace(let text): say("language.badBrace", ["text": text])
+        case .badBrace(let text): say("language.badBrace", "text" => text)
         case .unknownPlace(let name, let nearest):
-            say("language.unknownPlace", ["name": name]) + hint(nearest)
-        case .missingPlace(let name): say("language.missingPlace", ["name": name])
+            say("language.unknownPlace", "name" => name) + hint(nearest)
+        case .missingPlace(let name): say("language.missingPlace", "name" => name)
         }
     }
 
@@ -46,24 +46,24 @@ extension MessageCatalog {
     package func sentence(_ error: TOMLError) -> String {
         let reason =
             switch error.kind {
-            case .noEnd(let delimiter): say("toml.noEnd", ["sign": delimiter])
+            case .noEnd(let delimiter): say("toml.noEnd", "sign" => delimiter)
             case .noKey: say("toml.noKey")
             case .noEquals: say("toml.noEquals")
             case .noValue: say("toml.noValue")
-            case .word(let word): say("toml.word", ["word": word])
-            case .escape(let character): say("toml.escape", ["sign": character])
-            case .control(let code): say("toml.control", ["code": code])
-            case .invisible(let code): say("toml.invisible", ["code": code])
-            case .curlyQuote(let character): say("toml.curlyQuote", ["sign": character])
+            case .word(let word): say("toml.word", "word" => word)
+            case .escape(let character): say("toml.escape", "sign" => character)
+            case .control(let code): say("toml.control", "code" => code)
+            case .invisible(let code): say("toml.invisible", "code" => code)
+            case .curlyQuote(let character): say("toml.curlyQuote", "sign" => character)
             case .noComma: say("toml.noComma")
             case .restOfLine: say("toml.restOfLine")
-            case .twice(let key, let line): say("toml.twice", ["key": key, "line": "\(line)"])
+            case .twice(let key, let line): say("toml.twice", "key" => key, "line" => "\(line)")
             case .tooDeep: say("toml.tooDeep")
             }
-        return say("toml.column", ["column": "\(error.column)", "fault": reason])
+        return say("toml.column", "column" => "\(error.column)", "fault" => reason)
     }
 
     private func hint(_ nearest: String?) -> String {
-        nearest.map { say("language.nearest", ["name": $0]) } ?? ""
+        nearest.map { say("language.nearest", "name" => $0) } ?? ""
     }
 }

@@ -11,9 +11,6 @@ package struct MessageCatalog: Sendable {
         case plural([PluralForm: [MessageTemplate]], PluralRule)
     }
 
-    /// Returns the display name of a value, or nil to use its `description`.
-    package typealias DisplayName = (any CustomStringConvertible) -> String?
-
     /// The language code, such as `en`.
     package let code: String
     /// Look up one message, or all of them. These are closures so that a language can load lazily.
@@ -32,40 +29,43 @@ package struct MessageCatalog: Sendable {
         self.find = find
         self.all = all
         self.translation = translation
-        isChinese = code.prefix(while: \.isLetter) == "zh"
+        isChinese = code.prefix { $0.isLetter } == "zh"
     }
 
     /// Returns a message with its placeholders filled in.
     /// - Parameters:
     ///   - count: the number that selects the plural form; it also fills `{count}`.
-    ///   - displayName: gives display names for values whose `description` should not be used.
+    ///   - nodeNames: the names to show instead of `n1` and so on.
     ///   - brevity: which wording to use if there are several: 0 is the longest, and a number
     ///     past the end selects the shortest.
     /// - Returns: the key if there is no such message.
-    @_specialize(where Values == MessageArguments)
-    package func say<Values: Sequence<MessageArguments.Element>>(
-        _ key: MessageKey, count: Int? = nil, brevity: Int = 0,
-        _ values: Values = MessageArguments(), displayName: DisplayName? = nil
+    package func say(
+        _ key: MessageKey, count: Int? = nil, brevity: Int = 0, _ values: [MessageArgument],
+        nodeNames: [String] = []
     ) -> String {
         guard let templates = find(key)?.templates(for: count), !templates.isEmpty else {
             return key.description
         }
         let template: MessageTemplate = templates[min(max(0, brevity), templates.count - 1)]
-        return typeset(template.filled(with: values, count: count, displayName: displayName))
+        return typeset(template.filled(with: values, count: count, nodeNames: nodeNames))
+    }
+
+    package func say(_ key: MessageKey, count: Int? = nil, _ values: MessageArgument...) -> String {
+        say(key, count: count, values)
     }
 
     /// Returns all wordings of a message, from long to short.
     package func forms(
-        of key: MessageKey, count: Int? = nil, _ values: MessageArguments = [:],
-        displayName: DisplayName? = nil
+        of key: MessageKey, count: Int? = nil, _ values: [MessageArgument] = [],
+        nodeNames: [String] = []
     ) -> [String] {
         find(key)?.templates(for: count)
-            .map { typeset($0.filled(with: values, count: count, displayName: displayName)) }
+            .map { typeset($0.filled(with: values, count: count, nodeNames: nodeNames)) }
             ?? [key.description]
     }
 
     /// Like `say`, but not typeset, as for a message around an author's text.
-    package func quoting(_ key: MessageKey, _ values: MessageArguments) -> String {
+    package func quoting(_ key: MessageKey, _ values: MessageArgument...) -> String {
         find(key)?.templates(for: nil).first?.filled(with: values, count: nil) ?? key.description
     }
 
@@ -86,7 +86,7 @@ package struct MessageCatalog: Sendable {
 
     /// A message's placeholder names, sorted; nil if there is no such message.
     package func placeholders(of key: MessageKey) -> [String]? {
-        find(key).map { text in Set(text.templates.flatMap(\.placeholders)).sorted() }
+        find(key).map { text in Set(text.templates.flatMap { $0.placeholders }).sorted() }
     }
 
     /// Whether a message has plural forms.

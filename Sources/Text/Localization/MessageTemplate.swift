@@ -90,10 +90,7 @@ package struct MessageTemplate: Hashable, Sendable {
     }
 
     /// The text with its placeholders filled in; one without a value keeps its braces.
-    func filled(
-        with values: some Sequence<MessageArguments.Element>, count: Int?,
-        displayName: MessageCatalog.DisplayName? = nil
-    ) -> String {
+    func filled(with values: [MessageArgument], count: Int?, nodeNames: [String] = []) -> String {
         var filled = ""
         parse { piece in
             switch piece {
@@ -101,22 +98,16 @@ package struct MessageTemplate: Hashable, Sendable {
             case .text(let plain): filled += String(decoding: plain, as: UTF8.self)
             case .placeholder(let bytes):
                 let name = String(decoding: bytes, as: UTF8.self)
-                filled += value(name, values, count, displayName) ?? "{\(name)}"
+                filled += value(name, values, count, nodeNames) ?? "{\(name)}"
             }
         }
         return filled
     }
 
     private func value(
-        _ name: String, _ values: some Sequence<MessageArguments.Element>, _ count: Int?,
-        _ displayName: MessageCatalog.DisplayName?
+        _ name: String, _ values: [MessageArgument], _ count: Int?, _ nodeNames: [String]
     ) -> String? {
-        for value in values where value.key == name {
-            return displayName?(value.value) ?? value.value.description
-        }
+        for value in values where value.name == name { return value.text(nodeNames: nodeNames) }
         return name == "count" ? count?.description : nil
     }
 }
-
-/// The values to fill a message with, by placeholder name.
-package typealias MessageArguments = KeyValuePairs<String, any CustomStringConvertible>

@@ -26,7 +26,7 @@ package enum PluralRule: String, Sendable {
     ///   kinds of Portuguese apart.
     package init(of code: String) {
         let code = code.lowercased()
-        switch code.prefix(while: \.isLetter) {
+        switch code.prefix(while: { $0.isLetter }) {
         case "pt" where code.hasSuffix("-pt"): self = .one
         case "ja", "zh", "ko", "th", "vi", "id", "ms": self = .none
         case "fr", "hi", "fa", "bn", "pt": self = .zeroAndOne

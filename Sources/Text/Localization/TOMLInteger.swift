@@ -31,7 +31,7 @@ struct TOMLInteger {
         if isDecimal, let number = Int((isNegative ? "-" : "") + digits) { return number }
         let bases = ["0x": 16, "0o": 8, "0b": 2]
         guard text.first == "0", let base = bases[String(digits.prefix(2))],
-            digits.dropFirst(2).allSatisfy(\.isHexDigit)
+            digits.dropFirst(2).allSatisfy({ $0.isHexDigit })
         else { return nil }
         return Int(digits.dropFirst(2), radix: base)
     }

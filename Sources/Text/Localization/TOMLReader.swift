@@ -369,7 +369,7 @@ private struct TOMLReader {
         case "u", "U":
             let digits = bytes[offset...].prefix(scalar == "u" ? 4 : 8)
             let code = String(decoding: digits, as: UTF8.self)
-            guard code.allSatisfy(\.isHexDigit), let number = UInt32(code, radix: 16),
+            guard code.allSatisfy({ $0.isHexDigit }), let number = UInt32(code, radix: 16),
                 let scalar = Unicode.Scalar(number)
             else { fallthrough }
             text += Array(String(scalar).utf8)

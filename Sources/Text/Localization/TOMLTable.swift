@@ -21,7 +21,7 @@ package struct TOMLValue {
     /// A string, or a list of nothing but strings.
     package var texts: [String]? {
         if let text { return [text] }
-        let texts = list?.compactMap(\.text)
+        let texts = list?.compactMap { $0.text }
         return texts?.count == list?.count ? texts : nil
     }
 }

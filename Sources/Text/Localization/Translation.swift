@@ -26,8 +26,8 @@ package struct Translation: Sendable {
     /// The English messages that still need a translation.
     package var missingKeys: [MessageKey] {
         let file = LanguageFile(toml: toml)
-        let translated = Set(file.entries.map(\.key))
-        let outdated = Set(file.entries.filter { file.isOutdated($0, in: .english) }.map(\.key))
+        let translated = Set(file.entries.map { $0.key })
+        let outdated = Set(file.entries.filter { file.isOutdated($0, in: .english) }.map { $0.key })
         return MessageCatalog.english.keys.filter { key in
             let isLeftOut: Bool =
                 isForScreenOnly && Self.otherFamilies.contains(key.key.prefix { $0 != "." })
@@ -64,7 +64,7 @@ extension MessageCatalog {
     /// A message as the lines of a language file, with its whole key.
     package func lines(of key: MessageKey) -> [String] {
         func value(_ templates: [MessageTemplate]) -> String {
-            let forms: [String] = templates.map(\.text.tomlQuoted)
+            let forms: [String] = templates.map { $0.text.tomlQuoted }
             return forms.count == 1 ? forms[0] : "[\(forms.joined(separator: ", "))]"
         }
         switch find(key) {

@@ -4,8 +4,8 @@ extension MessageCatalog {
         let mostNamed = 12
         let named: String = keys.prefix(mostNamed).joined(separator: ", ")
         guard keys.count > mostNamed else {
-            return say("toml.unknownKeys", ["number": "\(keys.count)", "keys": named])
+            return say("toml.unknownKeys", "number" => "\(keys.count)", "keys" => named)
         }
-        return say("toml.manyUnknownKeys", ["number": "\(keys.count)", "keys": named])
+        return say("toml.manyUnknownKeys", "number" => "\(keys.count)", "keys" => named)
     }
 }

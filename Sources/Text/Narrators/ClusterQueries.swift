@@ -15,10 +15,10 @@ extension Simulation {
         of kind: MessageKind, _ term: Term, to node: NodeID, from index: LogIndex = 0
     ) -> NodeSet {
         NodeSet(
-            network.flights.compactMap(\.completeMessage).filter { message in
+            network.flights.compactMap { $0.completeMessage }.filter { message in
                 message.kind == kind && message.to == node && message.term == term
                     && !message.reject && message.index >= index
-            }.map(\.from))
+            }.map { $0.from })
     }
 
     /// The nodes whose election timers expire next; several in case of a tie. Nil if timeouts are
@@ -29,8 +29,8 @@ extension Simulation {
             guard let timer = timer(of: node.id), timer.kind == .election else { return nil }
             return (node.id, timer.left)
         }
-        guard let least = timers.map(\.left).min() else { return nil }
-        return (timers.filter { $0.left == least }.map(\.node), least)
+        guard let least = timers.map({ $0.left }).min() else { return nil }
+        return (timers.filter { $0.left == least }.map { $0.node }, least)
     }
 
     /// Whether no timer starts an election.

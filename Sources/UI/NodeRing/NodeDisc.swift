@@ -1,3 +1,4 @@
+import Localization
 import Narrators
 import PictureParts
 import RaftSim
@@ -59,7 +60,7 @@ struct NodeDisc: Localizing {
             radius: size.reach.x - DotLayer.pitch, width: DotLayer.pitch,
             end: Outline.Place(x: end.x, y: end.y), isLong: turns > 0.5)
         canvas.addOutline(
-            arc, at: Vector(cell).place, Ink(timerStyle, .shape), for: timerDots.map(\.cell))
+            arc, at: Vector(cell).place, Ink(timerStyle, .shape), for: timerDots.map { $0.cell })
     }
 
     func draw(on canvas: inout Canvas) {
@@ -109,7 +110,7 @@ struct NodeDisc: Localizing {
 
     private var term: Phrase {
         let number: String = node.values[.term]?.text(l10n) ?? ""
-        let forms: [String] = [say("status.term", ["term": number]), "t\(number)"]
+        let forms: [String] = [say("status.term", "term" => number), "t\(number)"]
         let ink: Ink = look.ink(.text)
         return Phrase(
             forms.fitting(disc.width(ofRow: 1), scene.glyphs) ?? "",

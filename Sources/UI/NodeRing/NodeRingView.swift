@@ -39,7 +39,8 @@ package final class NodeRingView: Picture {
         self.glide = glide
         self.walls = glide == nil ? walls : Walls()
         traffic = glide == nil ? scene.ringTraffic : RingTraffic()
-        pills = PillPlacer(traffic.passages, scene, seating, avoiding: captions.map(\.area)).pills
+        pills =
+            PillPlacer(traffic.passages, scene, seating, avoiding: captions.map { $0.area }).pills
         values = NodeValuesTable(scene: scene, area: plan.values)
         logs = RingLogs(scene, in: plan.logs, plan.form)
         tables = plan.tables

@@ -72,7 +72,7 @@ struct NodeValuesTable: Localizing {
             canvas.put(column.name, column.columns.lowerBound, area.y, .textDim)
         }
         // A role may run below the first heading, up to its digits.
-        let digits: Int = String(scene.nodes.compactMap(\.status.term).max() ?? 0).count
+        let digits: Int = String(scene.nodes.compactMap { $0.status.term }.max() ?? 0).count
         let roleWidth: Int = max(0, columns[0].columns.upperBound - digits - 1 - roleStart)
         for node in scene.nodes {
             let y: Int = area.y + 1 + node.id.arrayIndex

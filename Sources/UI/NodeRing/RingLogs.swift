@@ -40,7 +40,9 @@ struct RingLogs: Localizing {
 
     func target(at point: Point) -> PictureTarget? {
         guard area.contains(point),
-            let node = scene.nodes.map(\.id).first(where: { band(of: $0).rows.contains(point.y) })
+            let node = scene.nodes.map({ $0.id }).first(where: {
+                band(of: $0).rows.contains(point.y)
+            })
         else { return nil }
         return axis.index(at: point.x).map { .entry(node, $0) } ?? .node(node)
     }

@@ -1,3 +1,4 @@
+import Localization
 import Narrators
 import PictureParts
 import RaftSim
@@ -38,7 +39,7 @@ struct RingPainter: Localizing {
         for placed in ring.pills.reversed() { addTrail(of: placed, to: &dots) }
         for dot in ring.walls.segments.flatMap(Self.dots) { dots.add(dot, .linkCut) }
         let seated: [NodeDisc] = zip(scene.nodes, discs)
-            .filter { node, _ in ring.glide?.moves(node.id) != true }.map(\.1)
+            .filter { node, _ in ring.glide?.moves(node.id) != true }.map { $0.1 }
         for disc in seated where disc.addTimer(to: &dots) { canvas.marks.symbols.insert(.arc) }
         dots.draw(on: &canvas)
         for disc in seated { disc.outlineTimer(on: &canvas) }
@@ -76,7 +77,7 @@ struct RingPainter: Localizing {
         guard let first = speakers.first else { return }
         let color: StyleRole? = speakers.count == 1 ? scene.roleFill(of: scene[first])?.style : nil
         let sentence: String = say(
-            "ring.only", count: speakers.count, ["nodes": l10n.names(speakers)])
+            "ring.only", count: speakers.count, "nodes" => l10n.names(speakers))
         let room: Rect = seating.area.dropLast(columns: 1)
         let width: Int = canvas.width(sentence)
         let corners: [Vector] = [room.y, room.maxY - 1].flatMap { y in
@@ -112,7 +113,7 @@ struct RingPainter: Localizing {
             let isCross: Bool = Character(symbol) == scene.glyphs.times
             return seating.area.contains(cell) && (DotLayer.draws(symbol) || isCross)
         }
-        let cells: [Point] = Self.dots(of: wall).map(\.cell).filter(showsDots)
+        let cells: [Point] = Self.dots(of: wall).map { $0.cell }.filter(showsDots)
         let course: [Vector] = places(along: wall) + [wall.start]
         let stretches: [[Vector]] = course.split { !showsDots($0.cell) }.map(
             Array.init)
@@ -192,7 +193,7 @@ struct RingPainter: Localizing {
     private func drawCross(of end: DeadEnd, on canvas: inout Canvas) {
         let cross = String(scene.glyphs.times)
         let named: [String] =
-            end.cutTo.map { ["\(cross) " + say("ring.cutTo", ["node": $0])] } ?? []
+            end.cutTo.map { ["\(cross) " + say("ring.cutTo", "node" => $0)] } ?? []
         let slides: [Double] = end.cutTo == nil ? [0] : [0, 1.5, 3]
         let places: [Vector] = slides.map { end.lane.point(at: end.distance + $0) }
         put(named + [cross], around: places, Ink(.linkCut, .bold), on: &canvas)

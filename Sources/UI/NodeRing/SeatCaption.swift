@@ -1,3 +1,4 @@
+import Localization
 import Narrators
 import PictureParts
 import RaftSim
@@ -28,14 +29,14 @@ struct SeatCaption: Localizing {
         var shown: [Line] = (news + remarks + request + timer).filter {
             $0.forms.fitting(size.width, scene.glyphs) != nil
         }
-        while shown.count > size.height, let minor = shown.lastIndex(where: \.isMinor) {
+        while shown.count > size.height, let minor = shown.lastIndex(where: { $0.isMinor }) {
             shown.remove(at: minor)
         }
         let phrases: [Phrase] = shown.prefix(size.height).compactMap {
             $0.forms.fitting(size.width, scene.glyphs)
         }
         guard node.emphasis == .nothing, node.failure == nil else { return phrases }
-        return phrases.map { Phrase($0.parts.map(\.text).joined(), .gray) }
+        return phrases.map { Phrase($0.parts.map { $0.text }.joined(), .gray) }
     }
 
     private func line(_ forms: [String], _ ink: Ink, isMinor: Bool = false) -> Line {
@@ -122,7 +123,7 @@ struct SeatCaption: Localizing {
     private var timer: [Line] {
         guard let timer = node.timer, timer.isElection else { return [] }
         if timer.isWaiting {
-            return [line(forms("manual.ranOut", ["key": l10n.key(.campaign)]), .soft)]
+            return [line(forms("manual.ranOut", "key" => l10n.key(.campaign)), .soft)]
         }
         guard scene.isFocused || scene.cursor.node == node.id, !scene.isMoving else { return [] }
         let ink: Ink = scene.styleOfFirstTimer(at: node).map { Ink($0, [.solid, .bold]) } ?? .soft

@@ -63,11 +63,11 @@ package final class NodeTableView: Picture {
             }
         }
         let selected: [NodeID] =
-            scene.selectedEnds + [around?.first, scene.selectedCandidate].compactMap(\.self)
+            scene.selectedEnds + [around?.first, scene.selectedCandidate].compactMap { $0 }
         let failed: [NodeID] = all.filter {
             scene[$0].failure != nil || !scene[$0].evidence.isEmpty
         }
-        let minorities = scene.sides.filter { 2 * $0.count <= all.count }.compactMap(\.first)
+        let minorities = scene.sides.filter { 2 * $0.count <= all.count }.compactMap { $0.first }
         let crashed = all.filter { !scene[$0].status.isUp }.prefix(count / 3)
         let receivers: [NodeID] = all.filter {
             scene[$0].snapshotInNews != nil || scene[$0].needsSnapshot
@@ -88,7 +88,7 @@ package final class NodeTableView: Picture {
     }
 
     /// The campaigns that have a column in the vote table, from left to right.
-    package var campaigns: [Campaign] { right.votes.columns.map(\.campaign) }
+    package var campaigns: [Campaign] { right.votes.columns.map { $0.campaign } }
 
     @discardableResult
     package func render(on buffer: inout ScreenBuffer) -> DrawnMarks {
@@ -105,7 +105,7 @@ package final class NodeTableView: Picture {
     // MARK: Pointing
 
     /// Where the messages in flight are drawn.
-    package var messagePlaces: [(number: Int, area: Rect)] { wirings.flatMap(\.places) }
+    package var messagePlaces: [(number: Int, area: Rect)] { wirings.flatMap { $0.places } }
 
     package func target(at point: Point) -> PictureTarget? {
         if let message = messagePlaces.first(where: { $0.area.contains(point) }) {

@@ -111,7 +111,7 @@ struct TablePainter: Localizing {
     /// Sums up the nodes that have no row, and their votes.
     private func drawHiddenNodes(on canvas: inout Canvas) {
         guard table.layout.nodes.count < scene.nodes.count else { return }
-        let shown = NodeSet(table.layout.nodes.map(\.id))
+        let shown = NodeSet(table.layout.nodes.map { $0.id })
         let hidden: [SceneNode] = scene.nodes.filter { !shown.contains($0.id) }
         let y: Int = canvas.area.y + table.metrics.height - 1
         let areFollowers: Bool = hidden.allSatisfy { $0.status.role == .follower }
@@ -119,6 +119,6 @@ struct TablePainter: Localizing {
             areFollowers ? "grid.moreFollowers" : "grid.moreNodes", count: hidden.count)
         let x: Int = table.slots.card.columns.lowerBound + 1
         canvas.putApart("\(canvas.glyphs.ellipsis) \(text)", x, y, .dim)
-        table.right.votes.drawSums(of: hidden.map(\.id), atRow: y, on: &canvas)
+        table.right.votes.drawSums(of: hidden.map { $0.id }, atRow: y, on: &canvas)
     }
 }

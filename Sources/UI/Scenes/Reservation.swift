@@ -35,7 +35,7 @@ package struct Reservation {
             viewpoint.shows(.messages) || viewpoint.shows(.ballots)
             || lesson?.fields.isDisjoint(with: [.messages, .ballots]) == false
         let formerEnds = cluster.statuses.compactMap { page?.before?.before($0.id)?.lastIndex }
-        let ends: [LogIndex] = cluster.logs.map(\.last) + formerEnds
+        let ends: [LogIndex] = cluster.logs.map { $0.last } + formerEnds
         lastIndex = page == nil ? 0 : lesson?.longestLog ?? ends.max() ?? 0
     }
 }

@@ -1,3 +1,4 @@
+import Localization
 import Narrators
 import RaftSim
 import TerminalUI
@@ -10,15 +11,15 @@ extension Scene {
             let labels: [SceneLabel] = labeler.fields(of: node) + labeler.notes(on: node)
             let facts: [String] =
                 [node.role.spoken, labeler.term(of: node)] + extent(of: node.log)
-                + labels.map(\.text) + cutLinks(of: node.id)
+                + labels.map { $0.text } + cutLinks(of: node.id)
             return "\(l10n.name(node.id)): \(facts.joined(separator: ", "))"
         }
         if sides.count > 1 {
             let groups: String = sides.map { l10n.list($0) }.joined(separator: " / ")
-            parts.append(say("export.figurePartition", ["groups": groups]))
+            parts.append(say("export.figurePartition", "groups" => groups))
         }
         if let ballots {
-            parts += ballots.campaigns.filter(\.isCurrent).map {
+            parts += ballots.campaigns.filter { $0.isCurrent }.map {
                 ballots.formatter(of: $0.campaign).summary
             }
         }
@@ -46,7 +47,7 @@ extension NodeLog {
         let range: String = (1...compacted).text(.unicode)
         let isLab: Bool = l10n.wording == .tinykv
         return [
-            l10n.say(isLab ? "grid.truncatedRange" : "grid.compacted", ["range": range]), range,
+            l10n.say(isLab ? "grid.truncatedRange" : "grid.compacted", "range" => range), range,
         ]
     }
 }

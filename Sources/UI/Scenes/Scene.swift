@@ -1,3 +1,4 @@
+import Localization
 import Narrators
 import RaftSim
 import TerminalUI
@@ -132,8 +133,8 @@ package final class Scene: Localizing {
         let sizes = sides.map { cluster.world.side(of: $0).voters.count }
         let voters = cluster.quorum.voters.count
         return sizes.count == 2
-            ? say("rows.sides", ["above": sizes[0], "below": sizes[1], "voters": voters])
-            : say("rows.groups", ["sizes": l10n.series(sizes.map { "\($0)" })])
+            ? say("rows.sides", "above" => sizes[0], "below" => sizes[1], "voters" => voters)
+            : say("rows.groups", "sizes" => l10n.series(sizes.map { "\($0)" }))
     }
 
     /// The forms of how many voters a side has, and whether they are a majority; empty if the page
@@ -142,23 +143,23 @@ package final class Scene: Localizing {
         guard viewpoint.shows(.quorum) else { return [] }
         let side: PartitionSide = cluster.world.side(of: nodes)
         let size: String = say("band.voters", count: side.voters.count)
-        if side.hasQuorum { return forms("band.majority", ["voters": size]) }
+        if side.hasQuorum { return forms("band.majority", "voters" => size) }
         if let old = cluster.quorum.outgoing, old.isReached(by: side.runningVoters) {
-            return forms("band.oldOnly", ["voters": size])
+            return forms("band.oldOnly", "voters" => size)
         }
         if cluster.quorum.incoming.isReached(by: side.runningVoters) {
-            return forms("band.newOnly", ["voters": size])
+            return forms("band.newOnly", "voters" => size)
         }
         guard cluster.quorum.isReached(by: side.voters) else {
-            return forms("band.noMajority", ["voters": size])
+            return forms("band.noMajority", "voters" => size)
         }
-        return forms("band.tooFewRunning", ["voters": size, "running": side.runningVoters.count])
+        return forms("band.tooFewRunning", "voters" => size, "running" => side.runningVoters.count)
     }
 
     // MARK: Entries
 
     /// The last index of the longest log.
-    package var lastIndex: LogIndex { cluster.logs.map(\.last).max() ?? 0 }
+    package var lastIndex: LogIndex { cluster.logs.map { $0.last }.max() ?? 0 }
     /// The highest committed index.
     package var committed: LogIndex { cluster.committed }
     /// The forms of a note that entries are committed although no node knows it, because their
@@ -166,7 +167,7 @@ package final class Scene: Localizing {
     package var forgottenCommit: [String] {
         let known: LogIndex = cluster.statuses.compactMap { $0.commit }.max() ?? .max
         guard marksCommitted, !viewpoint.hasOpenQuestion, committed > known else { return [] }
-        return forms("card.forgottenCommit", ["index": committed])
+        return forms("card.forgottenCommit", "index" => committed)
     }
     /// Whether it points out the committed and the applied entries.
     package var marksCommitted: Bool { viewpoint.shows(.commit) }

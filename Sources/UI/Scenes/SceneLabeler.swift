@@ -1,3 +1,4 @@
+import Localization
 import Narrators
 import RaftSim
 import TerminalUI
@@ -29,8 +30,8 @@ package struct SceneLabeler: Localizing {
         let hasData: Bool = scene.nodes.contains { $0.data != nil || !$0.sentSnapshots.isEmpty }
         dataFormatter = hasData ? scene.dataFormatter : nil
         guard let dataFormatter else { return }
-        for data in scene.nodes.compactMap(\.data) where text(of: data) == nil {
-            dataTexts.append((data, say("data.labeled", ["data": dataFormatter.phrase(data.map)])))
+        for data in scene.nodes.compactMap({ $0.data }) where text(of: data) == nil {
+            dataTexts.append((data, say("data.labeled", "data" => dataFormatter.phrase(data.map))))
         }
     }
 
@@ -42,7 +43,7 @@ package struct SceneLabeler: Localizing {
     }
 
     package func term(of node: SceneNode) -> String {
-        say("page.term", ["term": node.values[.term]?.text(l10n) ?? ""])
+        say("page.term", "term" => node.values[.term]?.text(l10n) ?? "")
     }
 
     /// What is beside a node's name, after its role and term.
@@ -61,17 +62,17 @@ package struct SceneLabeler: Localizing {
         } else if let progress = node.progress {
             let text: String = say(
                 isLab ? "focus.labProgress" : "focus.progress",
-                ["match": progress.indexes.match, "next": progress.indexes.next])
+                "match" => progress.indexes.match, "next" => progress.indexes.next)
             labels.append(SceneLabel(text: text, style: .term(progress.term)))
             if let owner = progress.owner {
                 labels.append(
-                    SceneLabel(text: say("grid.keptAt", ["leader": owner]), style: .textDim))
+                    SceneLabel(text: say("grid.keptAt", "leader" => owner), style: .textDim))
             }
         }
         if node.values[.vote] == .node(NodeID.none) {
             labels.append(SceneLabel(text: say("grid.noVote"), style: .textDim))
         } else if let vote = node.values[.vote] {
-            labels.append(SceneLabel(text: say("grid.voted", ["node": vote.text(l10n)])))
+            labels.append(SceneLabel(text: say("grid.voted", "node" => vote.text(l10n))))
         }
         // Elsewhere the ring is enough, and digits would only flicker.
         if isFocused, let timer = node.timer { labels.append(label(of: timer)) }
@@ -87,7 +88,7 @@ package struct SceneLabeler: Localizing {
         if node.status.lastIndex == nil { add(l10n.unknown, .textDim, .plain) }
         if let dropped = node.dropped {
             let entries: String = l10n.entries(dropped.indices)
-            add(say("rows.deletedEntries", ["entries": entries]), .noticeError, .strong)
+            add(say("rows.deletedEntries", "entries" => entries), .noticeError, .strong)
         } else if let check = node.check {
             add(check.locatedAnswer.first, check.style, .strong)
         }
@@ -99,7 +100,7 @@ package struct SceneLabeler: Localizing {
         }
         if let note = node.note { add(note.forms.first, note.style, .plain) }
         if let range = node.undeletedEntries {
-            add(say("grid.undeleted", ["range": range.text(.unicode)]), .noticeWarning, .snapshot)
+            add(say("grid.undeleted", "range" => range.text(.unicode)), .noticeWarning, .snapshot)
         }
         if let request = node.request {
             add(UserRequestFormatter(request, l10n).labels.first, .text, .client)
@@ -118,11 +119,11 @@ package struct SceneLabeler: Localizing {
 
     private func label(of timer: SceneTimer) -> SceneLabel {
         guard !timer.isManual else {
-            let left: String = say("manual.timerLeft", ["left": timer.text(l10n)])
+            let left: String = say("manual.timerLeft", "left" => timer.text(l10n))
             return SceneLabel(text: timer.isWaiting ? say("manual.waits") : left, kind: .plain)
         }
         let text = say(
-            timer.isElection ? "page.timeoutIn" : "grid.heartbeatIn", ["left": timer.text(l10n)])
+            timer.isElection ? "page.timeoutIn" : "grid.heartbeatIn", "left" => timer.text(l10n))
         return SceneLabel(text: text, kind: timer.isFirst ? .strong : .plain)
     }
 
@@ -136,7 +137,7 @@ package struct SceneLabeler: Localizing {
                 percent: isWhole ? 100 : 100 * received / max(1, count))
         ]
         if count > 0, snapshot.isOnItsWay {
-            let text: String = say("export.chunks", ["received": received, "chunks": count])
+            let text: String = say("export.chunks", "received" => received, "chunks" => count)
             labels.append(SceneLabel(text: text, kind: .chunks))
         } else if snapshot.attempt.stage == .installed {
             labels.append(
@@ -152,10 +153,11 @@ package struct SceneLabeler: Localizing {
         guard stage > .generating else {
             return [SceneLabel(text: say("export.generating"), kind: .snapshot)]
         }
-        let receivers = attempts.filter { $0.attempt.stage == stage }.map(\.attempt.receiver)
+        let receivers = attempts.filter { $0.attempt.stage == stage }.map { $0.attempt.receiver }
         let name: String = say(
             "snapshot.label.addressed",
-            ["name": SnapshotFormatter(newest, l10n).name, "nodes": l10n.list(NodeSet(receivers))])
+            "name" => SnapshotFormatter(newest, l10n).name, "nodes" => l10n.list(NodeSet(receivers))
+        )
         let contents: String? = newest.attempt.data.flatMap { dataFormatter?.forms($0).first }
         return [SceneLabel(text: name + (contents.map { ": \($0)" } ?? ""), kind: .strong)]
     }

@@ -1,3 +1,4 @@
+import Localization
 import Narrators
 
 /// The wording that the Ready loop and Disk views share.
@@ -13,7 +14,7 @@ extension Localizer {
         items.indices.reversed().map { last in
             let list: String = typeset(items[...last].joined(separator: ", "))
             let omitted = total - last - 1
-            return omitted == 0 ? list : say("loop.andMore", count: omitted, ["list": list])
+            return omitted == 0 ? list : say("loop.andMore", count: omitted, "list" => list)
         }
     }
 }

@@ -1,5 +1,6 @@
 import ArgumentParser
 import Debugger
+import Localization
 import Narrators
 import Platform
 import RaftSim
@@ -98,7 +99,7 @@ struct ExploreCommand: ParsableCommand, ValidatedCommand {
             printScript((print ? "\(script)" : "") + head.joined() + text)
         } catch {
             let reason = ErrorFormatter(l10n).message(error)
-            throw reportError(say("cli.explore.notReplayed", ["reason": reason]))
+            throw reportError(say("cli.explore.notReplayed", "reason" => reason))
         }
     }
 }

@@ -2,6 +2,7 @@ import ArgumentParser
 import ContentLibrary
 import HelpSearch
 import Localization
+import Narrators
 import Platform
 import TerminalUI
 import Visualizer
@@ -14,7 +15,7 @@ struct HelpCommand: ParsableCommand {
         abstract: say("cli.help.abstract"),
         discussion: say(
             "cli.help.discussion",
-            ["topics": HelpTopic.allCases.map(\.rawValue).joined(separator: ", ")]))
+            "topics" => HelpTopic.allCases.map(\.rawValue).joined(separator: ", ")))
 
     @OptionGroup var language: LanguageOptions
 
@@ -207,7 +208,7 @@ struct HelpScore {
     /// The missed questions, then the score.
     var report: String {
         let lines = missed.map { "  \($0)" }
-        let score = say("cli.help.answered", ["count": count - missed.count, "all": count])
+        let score = say("cli.help.answered", "count" => count - missed.count, "all" => count)
         return (lines + [score]).joined(separator: "\n")
     }
 }

@@ -1,5 +1,7 @@
 import ArgumentParser
 import CursesTerminal
+import Localization
+import Narrators
 import Platform
 import TerminalUI
 
@@ -29,7 +31,7 @@ struct InfoCommand: ParsableCommand {
 
     private func path(_ url: URL) -> String {
         let exists = FileManager.default.fileExists(atPath: url.path)
-        return exists ? url.path : say("cli.info.notThere", ["path": url.path])
+        return exists ? url.path : say("cli.info.notThere", "path" => url.path)
     }
 
     private func terminalRows(_ appearance: ResolvedAppearance) -> [(String, String)] {
@@ -38,7 +40,7 @@ struct InfoCommand: ParsableCommand {
         let entry = CursesTerminal.terminfoColors
         let background = say(plan.background.value == .dark ? "cli.info.dark" : "cli.info.light")
         let symbols = plan.glyphs.value != .unicode ? "ASCII" : "Unicode"
-        let rate = say("cli.info.perSecond", ["count": plan.framesPerSecond.value])
+        let rate = say("cli.info.perSecond", "count" => plan.framesPerSecond.value)
         return [
             ("TERM", name(term, substitute: CursesTerminal.substitute)),
             (say("cli.info.size"), size),
@@ -58,8 +60,8 @@ struct InfoCommand: ParsableCommand {
     private func name(_ term: String, substitute: String?) -> String {
         guard let substitute else { return term.isEmpty ? say("cli.info.notSet") : term }
         return term.isEmpty
-            ? say("cli.info.noName", ["substitute": substitute])
-            : say("cli.info.substitute", ["name": term, "substitute": substitute])
+            ? say("cli.info.noName", "substitute" => substitute)
+            : say("cli.info.substitute", "name" => term, "substitute" => substitute)
     }
 
     private func because(_ value: String, _ why: String) -> String { "\(value) (\(why))" }
@@ -73,7 +75,7 @@ struct InfoCommand: ParsableCommand {
         let missing = CursesTerminal.missingLocale
         let why = plan.glyphs.reason
         return missing.isEmpty
-            ? why : say("cli.info.missingLocale", ["why": why, "locale": missing])
+            ? why : say("cli.info.missingLocale", "why" => why, "locale" => missing)
     }
 
     private var size: String {
@@ -102,6 +104,6 @@ struct InfoCommand: ParsableCommand {
     private func themeReason(_ appearance: ResolvedAppearance) -> String {
         let requested = appearance.plan.theme
         guard appearance.themeName != requested.value else { return requested.reason }
-        return say("cli.info.unusableTheme", ["why": requested.reason, "theme": requested.value])
+        return say("cli.info.unusableTheme", "why" => requested.reason, "theme" => requested.value)
     }
 }

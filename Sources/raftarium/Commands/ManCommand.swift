@@ -1,4 +1,6 @@
 import ArgumentParser
+import Localization
+import Narrators
 import Platform
 
 /// `raftarium man`: prints the man page, generated from the commands so that it stays current.
@@ -90,7 +92,7 @@ struct ManPage {
     }
 
     private mutating func describe(_ command: ToolDump.Command) {
-        let aliases = (command.aliases ?? []).map { say("cli.man.alias", ["name": $0]) }
+        let aliases = (command.aliases ?? []).map { say("cli.man.alias", "name" => $0) }
         let positional = (command.arguments ?? []).filter {
             $0.kind == .positional && $0.shouldDisplay
         }
@@ -125,7 +127,7 @@ struct ManPage {
         }
         var help = argument.abstract ?? ""
         if argument.kind != .flag, let value = argument.defaultValue {
-            help = say("cli.man.withDefault", ["help": help, "value": value])
+            help = say("cli.man.withDefault", "help" => help, "value" => value)
         }
         lines.append(ManPage.line(help))
     }

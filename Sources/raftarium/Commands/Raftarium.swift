@@ -1,5 +1,6 @@
 import ArgumentParser
 import Localization
+import Narrators
 import Platform
 
 /// Runs the command line.
@@ -144,7 +145,9 @@ extension ValidatedCommand {
     func check(_ name: String, _ value: Int?, in range: ClosedRange<Int>) throws {
         guard let value, !range.contains(value) else { return }
         throw ValidationError(
-            say("explore.range", ["name": name, "low": range.lowerBound, "high": range.upperBound]))
+            say(
+                "explore.range", "name" => name, "low" => range.lowerBound,
+                "high" => range.upperBound))
     }
 }
 

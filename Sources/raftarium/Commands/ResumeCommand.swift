@@ -1,5 +1,7 @@
 import ArgumentParser
 import ContentLibrary
+import Localization
+import Narrators
 import Platform
 import RaftSim
 import TerminalUI
@@ -43,7 +45,7 @@ struct ResumeCommand: ParsableCommand {
         var watch = try WatchCommand.parse(["--end", script.path])
         watch.appearance = appearance
         let notice: String = appearance.screenLanguage.say(
-            "cli.resume.script", ["name": script.lastPathComponent])
+            "cli.resume.script", "name" => script.lastPathComponent)
         try watch.run(resumingWith: notice)
     }
 
@@ -51,10 +53,10 @@ struct ResumeCommand: ParsableCommand {
         let named = path.map { URL(fileURLWithPath: ScriptSource.path(of: $0)) }
         let empty = path == nil ? Array(folder.recordingsByAge().prefix(while: \.isEmptyFile)) : []
         guard let url = named ?? folder.latestRecording() else {
-            throw reportError(say("cli.resume.none", ["folder": folder.recordings.path]))
+            throw reportError(say("cli.resume.none", "folder" => folder.recordings.path))
         }
         if path == nil, !FileManager.default.fileExists(atPath: url.path) {
-            throw reportError(say("cli.file.latestIsGone", ["file": url.path]))
+            throw reportError(say("cli.file.latestIsGone", "file" => url.path))
         }
         try appearance.checkTerminal()
         // Locked before it is read, so that nobody writes meanwhile.
@@ -81,22 +83,22 @@ struct ResumeCommand: ParsableCommand {
         let (name, copy) = (url.lastPathComponent, recording.url.lastPathComponent)
         let engine = model.world.setup.engine
         if locked == nil {
-            model.showNotice(model.l10n.say("cli.resume.inUse", ["name": name, "copy": copy]))
+            model.showNotice(model.l10n.say("cli.resume.inUse", "name" => name, "copy" => copy))
         } else if isUTF16 {
-            model.showNotice(model.l10n.say("cli.resume.utf16", ["name": name, "copy": copy]))
+            model.showNotice(model.l10n.say("cli.resume.utf16", "name" => name, "copy" => copy))
         } else if file == nil {
-            model.showNotice(model.l10n.say("cli.resume.readOnly", ["name": name, "copy": copy]))
+            model.showNotice(model.l10n.say("cli.resume.readOnly", "name" => name, "copy" => copy))
         } else if model.world.setup.isOnEarlierEngine {
             model.showNotice(
                 model.l10n.say(
-                    "cli.resume.goesOnEarlier", ["name": name, "engine": engine.rawValue]))
+                    "cli.resume.goesOnEarlier", "name" => name, "engine" => engine.rawValue))
         } else {
-            model.showNotice(model.l10n.say("cli.resume.goesOn", ["name": name]))
+            model.showNotice(model.l10n.say("cli.resume.goesOn", "name" => name))
         }
         if let empty = empty.first {
             model.showNotice(
                 model.l10n.say(
-                    "cli.resume.skipsEmpty", ["empty": empty.lastPathComponent, "name": name]))
+                    "cli.resume.skipsEmpty", "empty" => empty.lastPathComponent, "name" => name))
         }
         if file == nil { recording.append(source.text) }
         // The last existing line may lack its newline.

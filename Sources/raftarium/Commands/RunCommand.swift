@@ -1,6 +1,7 @@
 import ArgumentParser
 import Debugger
 import Exports
+import Localization
 import Narrators
 import RaftSim
 import Visualizer
@@ -82,7 +83,7 @@ struct RunCommand: ParsableCommand, ValidatedCommand {
     private func printTrace() throws {
         let source = try ScriptSource.load(file).running(under: rules)
         guard let history = NonStoppingRunner.run(source.session) else {
-            throw reportError(say("cli.file.noCluster", ["file": source.name]))
+            throw reportError(say("cli.file.noCluster", "file" => source.name))
         }
         TraceWriter.write(history) { printOut($0) }
     }
@@ -157,14 +158,12 @@ struct RunCommand: ParsableCommand, ValidatedCommand {
 
     private func summary(of runner: SessionRunner, refused: Int) -> String {
         guard let world = runner.history?.world else { return say("cli.run.noCluster") }
-        let leader = world.currentLeader.map { say("cli.run.leads", ["node": $0]) }
+        let leader = world.currentLeader.map { say("cli.run.leads", "node" => $0) }
         let refusals = refused > 0 ? [say("cli.run.refused", count: refused)] : []
         return say(
             "cli.run.summary", count: world.steps,
-            [
-                "time": world.now, "leader": leader ?? say("cli.run.nobodyLeads"),
-                "end": (refusals + [safety(of: runner)]).joined(separator: "; "),
-            ])
+            "time" => world.now, "leader" => leader ?? say("cli.run.nobodyLeads"),
+            "end" => (refusals + [safety(of: runner)]).joined(separator: "; "))
     }
 
     /// Says that every invariant held on all branches, or lists what was violated.
@@ -177,7 +176,7 @@ struct RunCommand: ParsableCommand, ValidatedCommand {
             let findings = tips.flatMap(\.missteps).map { finding in
                 say(
                     finding.isDoubtful ? "cli.run.suspected" : "cli.run.found",
-                    ["says": finding.says])
+                    "says" => finding.says)
             }
             return findings.isEmpty
                 ? say("cli.run.nothingFound") : findings.uniqued().joined(separator: " ")
@@ -185,7 +184,7 @@ struct RunCommand: ParsableCommand, ValidatedCommand {
         let broken = tips.flatMap(\.violations).uniqued()
         guard !broken.isEmpty else { return say("cli.run.everythingHeld") }
         return broken.map { ViolationNarrator(l10n, violation: $0).failureMessage() }
-            .map { say("cli.run.expected", ["broken": $0]) }.joined(separator: "; ")
+            .map { say("cli.run.expected", "broken" => $0) }.joined(separator: "; ")
     }
 }
 
@@ -195,7 +194,7 @@ extension SessionRunner {
         unchecked.compactMap { item in
             guard case .expect(let condition) = item.narration else { return nil }
             return say(
-                "cli.run.excused", ["place": "\(file):\(item.line)", "condition": condition])
+                "cli.run.excused", "place" => "\(file):\(item.line)", "condition" => condition)
         }
     }
 }

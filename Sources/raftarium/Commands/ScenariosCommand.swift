@@ -1,5 +1,7 @@
 import ArgumentParser
 import ContentLibrary
+import Localization
+import Narrators
 import TerminalUI
 
 /// `raftarium scenarios`: the library of lessons.
@@ -22,7 +24,7 @@ struct ScenariosCommand: ParsableCommand, ValidatedCommand {
         if text, let name {
             guard let scenario = ScenarioLibrary.named(name) ?? ScenarioLibrary.titled(name) else {
                 throw refusal(
-                    say("cli.scenarios.noScenario", ["name": name]), name,
+                    say("cli.scenarios.noScenario", "name" => name), name,
                     ScenarioLibrary.all.map(\.name))
             }
             return printOut(scenario.text, terminator: "")
@@ -32,7 +34,7 @@ struct ScenariosCommand: ParsableCommand, ValidatedCommand {
             ?? ScenarioLibrary.groups
         guard !groups.isEmpty, let first = ScenarioLibrary.groups.first?.scenarios.first else {
             throw refusal(
-                say("cli.scenarios.noGroup", ["name": name ?? ""]), name ?? "",
+                say("cli.scenarios.noGroup", "name" => name ?? ""), name ?? "",
                 ScenarioLibrary.groups.map(\.name))
         }
         let width = groups.flatMap(\.scenarios).map(\.name.count).max() ?? 0
@@ -43,7 +45,7 @@ struct ScenariosCommand: ParsableCommand, ValidatedCommand {
             }
             printOut("")
         }
-        printOut(say("cli.scenarios.open", ["name": first.name]))
+        printOut(say("cli.scenarios.open", "name" => first.name))
         if name == nil { printOut(say("cli.scenarios.search")) }
     }
 
@@ -53,7 +55,7 @@ struct ScenariosCommand: ParsableCommand, ValidatedCommand {
         let advice =
             NameSuggestion.question(for: name, among: names)
             ?? (names.count > 20
-                ? say("cli.suggestion.scenarios") : say("cli.suggestion.all", ["names": list]))
+                ? say("cli.suggestion.scenarios") : say("cli.suggestion.all", "names" => list))
         return reportError("\(what); \(advice)")
     }
 }

@@ -1,5 +1,7 @@
 import ArgumentParser
 import Debugger
+import Localization
+import Narrators
 import RaftSim
 import RaftTrials
 import Visualizer
@@ -34,7 +36,7 @@ struct ShortenCommand: ParsableCommand, ValidatedCommand {
         try source.checkSimulated(runner)
         guard let shrinker = runner.history.flatMap(shrinker) else {
             if let end { _ = reportFailure(end.reason, in: source.name, line: end.line) }
-            throw reportError(say("cli.shorten.nothing", ["name": source.name]), status: 1)
+            throw reportError(say("cli.shorten.nothing", "name" => source.name), status: 1)
         }
         printScript(ShortenCommand.counterexample(of: shrinker, seconds: seconds, rounds: rounds))
     }

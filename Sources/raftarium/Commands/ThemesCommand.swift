@@ -1,4 +1,6 @@
 import ArgumentParser
+import Localization
+import Narrators
 import Platform
 import TerminalUI
 import Visualizer
@@ -17,7 +19,7 @@ struct ThemesCommand: ParsableCommand {
             printOut(
                 TextMetrics.pad(entry.name, columns: width) + ThemeFormatter(l10n).note(entry))
         }
-        printOut("\n" + say("cli.themes.own", ["folder": folder.themes.path]))
+        printOut("\n" + say("cli.themes.own", "folder" => folder.themes.path))
         printOut(say("cli.themes.nodeColors"))
         for (_, reason) in library.broken { printError(reason) }
         for problem in library.problems { printError(problem) }

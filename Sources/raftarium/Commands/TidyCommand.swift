@@ -1,4 +1,6 @@
 import ArgumentParser
+import Localization
+import Narrators
 import RaftSim
 
 /// `raftarium tidy`: rewrites a recording as its author would have written it by hand.
@@ -16,7 +18,7 @@ struct TidyCommand: ParsableCommand {
         try source.checkCluster(walkthrough.runner)
         guard let session = walkthrough.tidied() else {
             try source.checkSimulated(walkthrough.runner)
-            throw reportError(say("cli.tidy.fails", ["name": source.name]), status: 1)
+            throw reportError(say("cli.tidy.fails", "name" => source.name), status: 1)
         }
         let script = RewrittenScript(session: session, source: source)
         printScript(script.text)

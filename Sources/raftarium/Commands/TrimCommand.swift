@@ -1,4 +1,5 @@
 import ArgumentParser
+import Localization
 import Narrators
 import RaftSim
 
@@ -17,7 +18,7 @@ struct TrimCommand: ParsableCommand {
     func run() throws {
         let source = try ScriptSource.load(file)
         guard let dots = marks.firstRange(of: "..") else {
-            throw reportError(say("cli.trim.noRange", ["marks": marks]))
+            throw reportError(say("cli.trim.noRange", "marks" => marks))
         }
         let (first, last) = (
             Self.name(marks[..<dots.lowerBound]), Self.name(marks[dots.upperBound...])
@@ -34,7 +35,7 @@ struct TrimCommand: ParsableCommand {
         } catch {
             let reason = ErrorFormatter(l10n).message(error.reason)
             throw reportError(
-                say("cli.trim.fails", ["name": source.name, "reason": reason]), status: 1)
+                say("cli.trim.fails", "name" => source.name, "reason" => reason), status: 1)
         }
         let script = RewrittenScript(session: part, source: source)
         printScript(script.text)

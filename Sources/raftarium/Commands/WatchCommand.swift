@@ -1,5 +1,6 @@
 import ArgumentParser
 import ContentLibrary
+import Localization
 import Narrators
 import Platform
 import RaftSim
@@ -66,7 +67,7 @@ struct WatchCommand: ParsableCommand, ValidatedCommand {
         // If the first argument does not exist, that is reported later, when it is opened.
         guard FileManager.default.fileExists(atPath: source) || ScenarioLibrary.named(source) != nil
         else { return }
-        throw ValidationError(say("cli.parser.unexpectedArgument", ["text": sources[1]]))
+        throw ValidationError(say("cli.parser.unexpectedArgument", "text" => sources[1]))
     }
 
     func run() throws { try run(resumingWith: nil) }
@@ -74,7 +75,7 @@ struct WatchCommand: ParsableCommand, ValidatedCommand {
     /// - Parameter notice: for `resume`, what to say. The script may have lost its page since.
     func run(resumingWith notice: String?) throws {
         if let record, FileManager.default.fileExists(atPath: record) {
-            throw reportError(say("cli.watch.exists", ["file": record]))
+            throw reportError(say("cli.watch.exists", "file" => record))
         }
         if source == nil { try appearance.checkTerminal() }
         var model = try makeModel()
@@ -88,7 +89,7 @@ struct WatchCommand: ParsableCommand, ValidatedCommand {
         }
         if let from, let chapters = model.begin(at: from), notice == nil {
             let list = chapters.map { "\"\($0)\"" }.joined(separator: ", ")
-            throw reportError(say("cli.watch.noChapter", ["name": from, "names": list]))
+            throw reportError(say("cli.watch.noChapter", "name" => from, "names" => list))
         }
         try rejectOverriddenOptions(in: model)
         if let notice { model.showNotice(notice) }
@@ -107,7 +108,7 @@ struct WatchCommand: ParsableCommand, ValidatedCommand {
         if let seed, seed != model.world.setup.seed { ignored.append("--seed \(seed)") }
         guard !ignored.isEmpty else { return }
         let options: String = ignored.joined(separator: " ")
-        throw reportError(say("cli.watch.hasOwnCluster", ["options": options]))
+        throw reportError(say("cli.watch.hasOwnCluster", "options" => options))
     }
 
     /// Whether the tour was asked for, by its flag or its name.
@@ -138,7 +139,7 @@ struct WatchCommand: ParsableCommand, ValidatedCommand {
         guard let walkthrough = completed else {
             let model = Model(failing: script.session, script.limits, name: script.name, l10n)
             guard let model else {
-                throw reportError(say("cli.file.noCluster", ["file": script.name]))
+                throw reportError(say("cli.file.noCluster", "file" => script.name))
             }
             return model
         }

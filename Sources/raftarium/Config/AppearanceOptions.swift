@@ -85,7 +85,7 @@ struct AppearanceOptions: ParsableArguments {
         var app = App(
             model: model, terminal: terminal,
             frameInterval: 1_000_000 / appearance.plan.framesPerSecond.value,
-            clock: realMicroseconds, arrivals: arrivals,
+            clock: realClock, arrivals: arrivals,
             write: {
                 recorder.append($0)
                 return recorder.writeError
@@ -117,8 +117,8 @@ struct AppearanceOptions: ParsableArguments {
         guard let substitute = CursesTerminal.substitute else { return }
         printError(
             name.isEmpty
-                ? say("cli.look.noName", ["substitute": substitute])
-                : say("cli.look.substitute", ["name": name, "substitute": substitute]))
+                ? say("cli.look.noName", "substitute" => substitute)
+                : say("cli.look.substitute", "name" => name, "substitute" => substitute))
     }
 
     private func printWaysToContinue(_ model: Model, _ recorder: Recorder) {
@@ -128,8 +128,8 @@ struct AppearanceOptions: ParsableArguments {
             let file = recorder.url.path.shellQuoted
             printOut(
                 model.backend.nodes == nil
-                    ? say("cli.look.resume", ["file": file])
-                    : say("cli.look.replay", ["file": file]))
+                    ? say("cli.look.resume", "file" => file)
+                    : say("cli.look.replay", "file" => file))
             for line in recorder.exportAdvice(hasCaptions: model.hasUserCaptions) {
                 printOut(line)
             }

@@ -1,4 +1,6 @@
 import CursesTerminal
+import Localization
+import Narrators
 import Platform
 import RaftSim
 import TerminalUI
@@ -49,11 +51,11 @@ struct AppearancePlan {
             let (red, green, blue) = color.components
         {
             return .init(
-                kind, say("cli.why.background", ["red": red, "green": green, "blue": blue]))
+                kind, say("cli.why.background", "red" => red, "green" => green, "blue" => blue))
         }
         let variable = environment["COLORFGBG"]
         if let variable, let kind = Theme.Kind(colorFGBG: variable) {
-            return .init(kind, say("cli.why.is", ["name": "COLORFGBG", "value": variable]))
+            return .init(kind, say("cli.why.is", "name" => "COLORFGBG", "value" => variable))
         }
         return nil
     }
@@ -62,8 +64,8 @@ struct AppearancePlan {
         if let name = flags.theme { return .init(name, "--theme") }
         if let name = config.theme { return .configured(name) }
         return background.value == .dark
-            ? .init("default-dark", say("cli.why.dark", ["why": background.reason]))
-            : .init("default-light", say("cli.why.light", ["why": background.reason]))
+            ? .init("default-dark", say("cli.why.dark", "why" => background.reason))
+            : .init("default-light", say("cli.why.light", "why" => background.reason))
     }
 
     var color: AppearanceDecision<ColorChoice> {
@@ -74,7 +76,7 @@ struct AppearancePlan {
         case .noColor: return .init(choice, say("cli.why.noColor"))
         case .colorTerm:
             let value = environment["COLORTERM"] ?? ""
-            return .init(choice, say("cli.why.is", ["name": "COLORTERM", "value": value]))
+            return .init(choice, say("cli.why.is", "name" => "COLORTERM", "value" => value))
         case .terminal: return .init(choice, say("cli.why.entry"))
         }
     }
@@ -87,7 +89,7 @@ struct AppearancePlan {
         if flags.isASCII { return .init(plain, "--ascii") }
         if !isUTF8 { return .init(plain, say("cli.why.notUTF8")) }
         if let glyphs = config.glyphs { return .configured(glyphs == .ascii ? plain : glyphs) }
-        if hasFewSymbols { return .init(.ascii, say("cli.why.fewSigns", ["name": name])) }
+        if hasFewSymbols { return .init(.ascii, say("cli.why.fewSigns", "name" => name)) }
         if let width = replies.ambiguousWidth, width > 1 {
             return .init(.cjk, say("cli.why.wideSigns"))
         }

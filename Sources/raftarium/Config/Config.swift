@@ -61,12 +61,12 @@ private struct ConfigReader {
             } else if let row = ConfigRow.table.first(where: { $0.name == key }) {
                 if !row.read(&config, value) {
                     report(
-                        key, say("cli.config.takes", ["name": key, "values": row.acceptedValues]))
+                        key, say("cli.config.takes", "name" => key, "values" => row.acceptedValues))
                 }
             } else {
                 let names = ConfigRow.table.map(\.name) + ["keys"]
                 report(
-                    key, say("cli.config.noSetting", ["name": key]) + suggestion(key, among: names))
+                    key, say("cli.config.noSetting", "name" => key) + suggestion(key, among: names))
             }
         }
     }
@@ -78,7 +78,7 @@ private struct ConfigReader {
                 let names = Action.allCases.map(\.configName)
                 report(
                     "keys.\(name)",
-                    say("cli.config.noAction", ["name": name]) + suggestion(name, among: names))
+                    say("cli.config.noAction", "name" => name) + suggestion(name, among: names))
                 continue
             }
             if let keys = keys(value, of: name) { config.keys[action] = keys }
@@ -95,7 +95,7 @@ private struct ConfigReader {
                 "keys.\(config.keys[clash.loser] == nil ? winner : loser)",
                 say(
                     "cli.config.clash",
-                    ["key": clash.binding.name, "keeps": winner, "loses": loser]))
+                    "key" => clash.binding.name, "keeps" => winner, "loses" => loser))
         }
     }
 
@@ -103,14 +103,14 @@ private struct ConfigReader {
     private mutating func keys(_ value: TOMLValue, of action: String) -> [KeyBinding]? {
         if value.text == "disabled" { return [] }
         guard let names = value.texts else {
-            report("keys.\(action)", say("cli.config.takesKeys", ["action": action]))
+            report("keys.\(action)", say("cli.config.takesKeys", "action" => action))
             return nil
         }
         var keys: [KeyBinding] = []
         for name in names {
             guard let key = KeyBinding(name: name) else {
                 let help = ActionFormatter(l10n).keyNames
-                report("keys.\(action)", say("cli.config.noKey", ["name": name, "help": help]))
+                report("keys.\(action)", say("cli.config.noKey", "name" => name, "help" => help))
                 return nil
             }
             keys.append(key)
@@ -124,6 +124,6 @@ private struct ConfigReader {
 
     private func suggestion(_ word: String, among names: [String]) -> String {
         SpellingSuggester.nearest(to: word, among: names)
-            .map { "; " + say("cli.suggestion.one", ["name": $0]) } ?? ""
+            .map { "; " + say("cli.suggestion.one", "name" => $0) } ?? ""
     }
 }

@@ -1,3 +1,5 @@
+import Localization
+import Narrators
 import Platform
 
 /// Where the user's configuration is stored: `raftarium` in the XDG folder.
@@ -33,7 +35,7 @@ struct ConfigFolder {
     /// - Throws: `ExitCode(2)` after printing the error.
     func writeDefaults() throws -> URL {
         guard !FileManager.default.fileExists(atPath: file.path) else {
-            throw reportError(say("cli.config.exists", ["file": file.path]))
+            throw reportError(say("cli.config.exists", "file" => file.path))
         }
         try? FileManager.default.createDirectory(
             at: file.deletingLastPathComponent(), withIntermediateDirectories: true)

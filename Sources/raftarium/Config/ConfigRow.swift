@@ -31,7 +31,7 @@ struct ConfigRow {
             parse: { ["unicode": .unicode, "ascii": .ascii][$0.text] }),
         word(
             "layout", \.layout,
-            help: say("cli.config.help.layout", ["layouts": list(Arrangement.spellings)])),
+            help: say("cli.config.help.layout", "layouts" => list(Arrangement.spellings))),
         word("picture", \.picture, help: say("cli.config.help.picture")),
         word("words", \.words, help: say("cli.config.help.words")),
         word("detail", \.detail, help: say("cli.config.help.detail")),
@@ -40,7 +40,7 @@ struct ConfigRow {
     private static let behaviorRows = [
         ConfigRow(
             name: "rules", defaultValue: "\"default\"", acceptedValues: list(RuleSet.spellings),
-            help: say("cli.config.help.rules", ["names": list(RuleSet.spellings)]),
+            help: say("cli.config.help.rules", "names" => list(RuleSet.spellings)),
             read: { config, value in
                 if ["auto", RuleSet.default.rawValue].contains(value.text) { return true }
                 config.rules = value.text.flatMap(RuleSet.init(rawValue:))
@@ -109,7 +109,7 @@ struct ConfigRow {
         let quoted = words.map { "\"\($0)\"" }
         return say(
             "cli.config.oneOf",
-            ["values": quoted.dropLast().joined(separator: ", "), "last": quoted.last ?? ""])
+            "values" => quoted.dropLast().joined(separator: ", "), "last" => quoted.last ?? "")
     }
 }
 

@@ -1,4 +1,6 @@
 import ArgumentParser
+import Localization
+import Narrators
 import RaftSim
 import TerminalUI
 import Visualizer
@@ -40,7 +42,7 @@ struct DisplayOptions: ParsableArguments, ValidatedCommand {
         if printConfig { throw CleanExit.message(Config.commented) }
         if writeConfig {
             let file = try ConfigFolder(flag: config).writeDefaults()
-            throw CleanExit.message(say("cli.look.configWritten", ["file": file.path]))
+            throw CleanExit.message(say("cli.look.configWritten", "file" => file.path))
         }
         try reject(say("cli.look.badColor"), if: !(["auto"] + ColorDepth.names).contains(color))
     }

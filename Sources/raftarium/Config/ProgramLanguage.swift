@@ -65,7 +65,8 @@ struct ProgramLanguage {
             guard let named else { return }
             let codes = BuiltInLanguages.codes.joined(separator: ", ")
             error = MessageCatalog.english.say(
-                "language.noSuchLanguage", ["name": named, "codes": codes, "folder": folder.path])
+                "language.noSuchLanguage", "name" => named, "codes" => codes,
+                "folder" => folder.path)
         }
     }
 
@@ -81,7 +82,7 @@ struct ProgramLanguage {
             return
         }
         guard let toml = String(validating: bytes, as: UTF8.self) else {
-            error = MessageCatalog.english.say("language.noUTF8", ["file": url.path])
+            error = MessageCatalog.english.say("language.noUTF8", "file" => url.path)
             return
         }
         do throws(LanguageProblem) {
@@ -135,7 +136,7 @@ struct ProgramLanguage {
 let l10n = Localizer(catalog: ProgramLanguage.current.catalog)
 
 /// Returns the text of a message in the program's language.
-func say(_ phrase: MessageKey, count: Int? = nil, _ values: MessageArguments = [:]) -> String {
+func say(_ phrase: MessageKey, count: Int? = nil, _ values: MessageArgument...) -> String {
     l10n.catalog.say(phrase, count: count, values)
 }
 

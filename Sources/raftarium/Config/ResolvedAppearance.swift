@@ -1,4 +1,5 @@
 import CursesTerminal
+import Localization
 import Narrators
 import Platform
 import TerminalUI
@@ -70,7 +71,7 @@ struct ResolvedAppearance {
     static func read(_ folder: ConfigFolder) throws -> (Config, [String]) {
         guard FileManager.default.fileExists(atPath: folder.file.path) else {
             guard !folder.isNamed else {
-                throw reportError(say("cli.config.noFile", ["file": folder.file.path]))
+                throw reportError(say("cli.config.noFile", "file" => folder.file.path))
             }
             return (Config(), [])
         }
@@ -124,7 +125,7 @@ struct ResolvedAppearance {
         guard let first = problems.first else { return }
         let rest = problems.count - 1
         model.showNotice(
-            rest > 0 ? say("cli.look.moreProblems", count: rest, ["first": first]) : first,
+            rest > 0 ? say("cli.look.moreProblems", count: rest, "first" => first) : first,
             isError: true)
     }
 }

@@ -1,4 +1,5 @@
 import Localization
+import Narrators
 import Platform
 import TerminalUI
 import Visualizer
@@ -66,12 +67,13 @@ struct ThemeLibrary {
         if name.contains("/") || name.hasSuffix(".toml") {
             let stem = URL(fileURLWithPath: name).deletingPathExtension().lastPathComponent
             let file = (folder ?? ConfigFolder().themes).appendingPathComponent("\(stem).toml")
-            return say("cli.theme.isFile", ["file": file.path, "theme": stem])
+            return say("cli.theme.isFile", "file" => file.path, "theme" => stem)
         }
         guard let nearest = NameSuggestion.candidates(name, among: names).first else {
-            return say("cli.theme.noneOf", ["theme": name, "names": names.joined(separator: ", ")])
+            return say(
+                "cli.theme.noneOf", "theme" => name, "names" => names.joined(separator: ", "))
         }
-        return say("cli.theme.noneBut", ["theme": name, "nearest": nearest])
+        return say("cli.theme.noneBut", "theme" => name, "nearest" => nearest)
     }
 
     private mutating func add(_ file: File) {
@@ -101,8 +103,8 @@ struct ThemeLibrary {
             else {
                 let nearest = SpellingSuggester.nearest(to: base, among: files.map(\.name))
                 let reason =
-                    nearest.map { say("cli.theme.noBaseBut", ["base": base, "nearest": $0]) }
-                    ?? say("cli.theme.noBase", ["base": base])
+                    nearest.map { say("cli.theme.noBaseBut", "base" => base, "nearest" => $0) }
+                    ?? say("cli.theme.noBase", "base" => base)
                 problems.append("\(file.location(of: "inherits")): inherits: \(reason)")
                 break
             }

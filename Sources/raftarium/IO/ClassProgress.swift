@@ -1,3 +1,5 @@
+import Localization
+import Narrators
 import Platform
 import Visualizer
 
@@ -38,13 +40,13 @@ final class ClassProgress {
         bookmark?.page.map {
             say(
                 "cli.look.wayBack",
-                ["arguments": $0.arguments.map(\.shellQuoted).joined(separator: " ")])
+                "arguments" => $0.arguments.map(\.shellQuoted).joined(separator: " "))
         }
     }
 
     var handIns: [String] {
         solutions.map {
-            say("cli.look.handIn", ["exercise": $0.exercise, "file": $0.file.path.shellQuoted])
+            say("cli.look.handIn", "exercise" => $0.exercise, "file" => $0.file.path.shellQuoted)
         }
     }
 }

@@ -1,5 +1,6 @@
 import Exports
 import Localization
+import Narrators
 import Platform
 import RaftSim
 
@@ -24,7 +25,7 @@ struct FigureLook: Codable, Equatable {
         let text: String = try ScriptFile.text(of: path)
         guard let look = try? JSONDecoder().decode(FigureLook.self, from: Data(text.utf8)),
             look.isValid
-        else { throw reportError(say("cli.export.badLook", ["file": path])) }
+        else { throw reportError(say("cli.export.badLook", "file" => path)) }
         return look
     }
 

@@ -1,5 +1,7 @@
 import ArgumentParser
 import CursesTerminal
+import Localization
+import Narrators
 import Platform
 import Visualizer
 
@@ -26,7 +28,7 @@ struct LinearLoop {
         self.recorder = recorder
         guard isLive else { return }
         var nextReport = 0
-        app.allowInterruption(clock: realMicroseconds) { progress in
+        app.allowInterruption(clock: realClock) { progress in
             if realMicroseconds() >= nextReport, !progress.isEmpty {
                 nextReport = realMicroseconds() + LinearLoop.progressInterval
                 printOut(progress)
@@ -109,7 +111,7 @@ struct LinearLoop {
         if recorder.writeError != problem {
             problem = recorder.writeError
             printOut(
-                problem.map { say("notice.notRecorded", ["problem": $0]) }
+                problem.map { say("notice.notRecorded", "problem" => $0) }
                     ?? say("notice.recordedAgain"))
         }
         if let notice = recorder.takeRenameNotice() { printOut(notice) }
@@ -140,7 +142,7 @@ struct LinearOptions: ParsableArguments {
         if let warning = recorder.exitWarning {
             printError(warning)
         } else if model.runner.isRecorded, recorder.hasWritten {
-            printOut(say("cli.linear.recorded", ["file": recorder.url.path]))
+            printOut(say("cli.linear.recorded", "file" => recorder.url.path))
             let advice: [String] = recorder.exportAdvice(hasCaptions: loop.hasUserCaptions)
             for line in advice { printOut(line) }
         }

@@ -1,5 +1,7 @@
 import AttachProcess
+import Localization
 import LogChecker
+import Narrators
 import Platform
 
 /// A user's log file of any length, read piece by piece.
@@ -63,12 +65,16 @@ final class LogFile {
 
     /// Copies a pipe's contents to a temporary file, which the unpacking program can read.
     private func copyToTemporaryFile(_ start: [UInt8]) {
-        guard let file = tmpfile() else { return problem = .system(SystemError(code: errno)) }
+        guard let file = tmpfile() else {
+            problem = .system(SystemError(code: errno))
+            return
+        }
         defer { fclose(file) }
         var chunk = start
         while !chunk.isEmpty {
             guard fwrite(chunk, 1, chunk.count, file) == chunk.count else {
-                return problem = .system(SystemError(code: errno))
+                problem = .system(SystemError(code: errno))
+                return
             }
             chunk = readChunk()
         }
@@ -181,11 +187,11 @@ final class LogFile {
     /// - Throws: `ExitCode(2)` after printing the error that stopped reading.
     func reportProblem() throws {
         guard let problem else {
-            if isDamaged { printError(say("explain.damaged", ["file": name])) }
+            if isDamaged { printError(say("explain.damaged", "file" => name)) }
             return
         }
         if let missingProgram {
-            throw reportError(say("explain.packed", ["file": name, "program": missingProgram]))
+            throw reportError(say("explain.packed", "file" => name, "program" => missingProgram))
         }
         throw reportError(problem.message(file: name))
     }

@@ -1,4 +1,6 @@
 import Exports
+import Localization
+import Narrators
 import Platform
 
 /// An article and its folder of figures, as they are on disk.
@@ -44,7 +46,7 @@ struct MarkdownFiles {
         parent = path.lastIndex(of: "/").map { String(path[...$0]) } ?? ""
         guard SignedFiles.exists(parent + ".") else {
             let reason = SystemError(code: errno)
-            throw reportError(say("cli.file.unwritable", ["file": path, "reason": reason]))
+            throw reportError(say("cli.file.unwritable", "file" => path, "reason" => reason))
         }
         let exact: String? = SignedFiles.exists(path) ? SignedFiles.contents(of: path) : ""
         text = exact ?? Self.text(of: path)
@@ -55,7 +57,7 @@ struct MarkdownFiles {
             ? ("", "") : articleCount == 1 ? exact.flatMap(SignedText.surroundings) : nil
         let folders: [String] = linkedFolders
         guard exact == "" || articleCount > 0 || !folders.isEmpty || isAuthorsArticle else {
-            throw reportError(say("cli.export.notArticle", ["file": path]))
+            throw reportError(say("cli.export.notArticle", "file" => path))
         }
         // A renamed article still links to the folder with its former name.
         let main: String = folders.contains(ownFolder) ? ownFolder : folders.first ?? ownFolder
@@ -118,7 +120,7 @@ struct MarkdownFiles {
         if isOrphaned {
             guard !plan.matched.isEmpty else {
                 throw reportError(
-                    say("cli.export.otherStory", ["folder": parent + folder, "file": path]))
+                    say("cli.export.otherStory", "folder" => parent + folder, "file" => path))
             }
             if !SignedFiles.exists(marker) { try TextFile.replace(marker, with: "") }
         }
@@ -132,7 +134,8 @@ struct MarkdownFiles {
         var notes: [String] = notes(on: folder, unmatched: plan.unmatched) + changes(in: former)
         if !isShared, !former.renumbered.isEmpty {
             let names: String = former.renumbered.map(\.description).joined(separator: ", ")
-            notes.append(say("cli.export.renumbered", ["folder": parent + folder, "names": names]))
+            notes.append(
+                say("cli.export.renumbered", "folder" => parent + folder, "names" => names))
         }
         return Report(folder: parent + folder, notes: notes, hasRewrittenText: true)
     }
@@ -184,16 +187,16 @@ struct MarkdownFiles {
             outdatedHandout: showsStory ? plan.outdatedHandout(in: text) : nil)
         report.notes = [
             showsStory || SignedText.count(in: text) > 0
-                ? say("cli.export.keptText", count: changed, ["file": path])
+                ? say("cli.export.keptText", count: changed, "file" => path)
                 : say(
                     "cli.export.ownText", count: written.count,
-                    ["file": path, "folder": parent + folder])
+                    "file" => path, "folder" => parent + folder)
         ]
         func lines(_ names: [FigureName]) -> [String] {
             names.compactMap(plan.line).map { "  " + $0 }
         }
         if plan.matched.isEmpty, !before.isEmpty {
-            report.notes.append(say("cli.export.newStory", ["file": path]))
+            report.notes.append(say("cli.export.newStory", "file" => path))
         }
         report.notes += changes(in: plan)
         let redescribed: [FigureName] = plan.redescribed(missingFrom: text).filter {
@@ -203,7 +206,7 @@ struct MarkdownFiles {
             report.notes += [say("cli.export.redescribed")] + lines(redescribed)
         }
         for (name, markdown) in showsStory ? plan.rewordings(missingFrom: text) : [] {
-            report.notes += [say("cli.export.reworded", ["name": name]), markdown]
+            report.notes += [say("cli.export.reworded", "name" => name), markdown]
         }
         // Once the author has removed its link, an old figure is no longer news.
         let unmatched: [FigureName] = plan.unmatched.filter(linked.contains)
@@ -217,7 +220,7 @@ struct MarkdownFiles {
             report.notes.append(say("cli.export.uncertain"))
         }
         report.notes += plan.insertions.map {
-            say("cli.export.newFigure", ["name": $0.name, "previous": $0.previous])
+            say("cli.export.newFigure", "name" => $0.name, "previous" => $0.previous)
         }
         report.notes += notes(on: own, in: plan)
         return report
@@ -228,7 +231,7 @@ struct MarkdownFiles {
         let misplaced: [String] = plan.misplacedCaptions(among: links).map {
             say(
                 "cli.export.misplacedCaption",
-                ["file": path, "caption": $0.caption, "other": $0.above, "name": $0.own])
+                "file" => path, "caption" => $0.caption, "other" => $0.above, "name" => $0.own)
         }
         let outdated: [FigureName] = links.map(\.name).filter {
             $0.format != format && plan.line(for: $0.converted(to: format)) != nil
@@ -237,7 +240,8 @@ struct MarkdownFiles {
         let names: String = outdated.map(\.description).joined(separator: ", ")
         return misplaced + [
             say(
-                "cli.export.otherFormat", ["file": path, "format": format.rawValue, "names": names])
+                "cli.export.otherFormat", "file" => path, "format" => format.rawValue,
+                "names" => names)
         ]
     }
 
@@ -251,11 +255,11 @@ struct MarkdownFiles {
         let folder: String = parent + folder
         return [
             list(unmatched).map {
-                say("cli.export.unmatchedFigures", ["folder": folder, "names": $0])
+                say("cli.export.unmatchedFigures", "folder" => folder, "names" => $0)
             },
-            list(edited).map { say("cli.export.editedFigures", ["folder": folder, "names": $0]) },
+            list(edited).map { say("cli.export.editedFigures", "folder" => folder, "names" => $0) },
             list(unlinked).map {
-                say("cli.export.unlinkedFigures", ["folder": folder, "names": $0])
+                say("cli.export.unlinkedFigures", "folder" => folder, "names" => $0)
             },
         ].compactMap(\.self)
     }

@@ -1,4 +1,6 @@
 import ArgumentParser
+import Localization
+import Narrators
 import TerminalUI
 
 #if canImport(Glibc)
@@ -95,7 +97,7 @@ private func printWriteError(_ code: Int32) {
     let name = say("cli.file.standardOutput")
     let reason = SystemError(code: code)
     writeAll(
-        say("cli.file.unwritable", ["file": name, "reason": reason]) + "\n", to: STDERR_FILENO)
+        say("cli.file.unwritable", "file" => name, "reason" => reason) + "\n", to: STDERR_FILENO)
 }
 
 /// Prints an error message, and returns the exit code to throw after it.

@@ -1,4 +1,6 @@
+import Localization
 import LogChecker
+import Narrators
 import Platform
 import RaftSim
 
@@ -78,7 +80,7 @@ enum OutputFile {
             access(URL(fileURLWithPath: path).deletingLastPathComponent().path, F_OK) != 0
         {
             let reason = SystemError(code: errno)
-            throw reportError(say("cli.file.unwritable", ["file": path, "reason": reason]))
+            throw reportError(say("cli.file.unwritable", "file" => path, "reason" => reason))
         }
         // A recording may replace an earlier copy, which only its text can tell.
         if format != .recording { try refuseInput(at: path, for: format) }
@@ -86,7 +88,7 @@ enum OutputFile {
 
     private static func refuseInput(at path: String, for format: Format) throws {
         guard let reason = protection(of: path, from: format) else { return }
-        throw reportError(say(.member(reason.rawValue, of: "cli.file.protected"), ["file": path]))
+        throw reportError(say(.member(reason.rawValue, of: "cli.file.protected"), "file" => path))
     }
 
     static func protection(of path: String, from format: Format) -> Protection? {

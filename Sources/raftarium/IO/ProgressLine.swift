@@ -1,4 +1,6 @@
 import Dispatch
+import Localization
+import Narrators
 import RaftSim
 import Synchronization
 
@@ -40,8 +42,8 @@ final class ReadingProgress {
     func advance(_ bytes: Int) {
         count += bytes
         line.show(
-            total.map { say("explain.reading", ["percent": min(99, count * 100 / max(1, $0))]) }
-                ?? say("explain.readingOn", ["size": count / 1_000_000]))
+            total.map { say("explain.reading", "percent" => min(99, count * 100 / max(1, $0))) }
+                ?? say("explain.readingOn", "size" => count / 1_000_000))
     }
 
     func end() { line.end() }
@@ -63,8 +65,8 @@ final class OpeningProgress {
     func show(_ steps: Int) {
         let percent = total > 0 ? min(99, steps * 100 / total) : nil
         line.show(
-            percent.map { say("cli.file.openingPart", ["name": name, "percent": $0]) }
-                ?? say("cli.file.opening", ["name": name, "steps": steps]))
+            percent.map { say("cli.file.openingPart", "name" => name, "percent" => $0) }
+                ?? say("cli.file.opening", "name" => name, "steps" => steps))
     }
 
     /// Clears the progress line.
@@ -91,10 +93,10 @@ final class ExportProgress: Sendable {
                 let percent = min(99, percent.load(ordering: .relaxed))
                 line.show(
                     percent == 0
-                        ? say("cli.export.working", ["name": name, "seconds": seconds])
+                        ? say("cli.export.working", "name" => name, "seconds" => seconds)
                         : say(
                             "cli.export.workingPart",
-                            ["name": name, "percent": percent, "seconds": seconds]))
+                            "name" => name, "percent" => percent, "seconds" => seconds))
             }
             line.end()
         }

@@ -1,4 +1,5 @@
 import Localization
+import Narrators
 
 /// Why a text file can't be read.
 enum ReadError: Error {
@@ -12,8 +13,8 @@ enum ReadError: Error {
     func message(file: String, in catalog: MessageCatalog = l10n.catalog) -> String {
         let cause: String =
             switch self {
-            case .system(let error): catalog.say("cli.file.unreadable", ["reason": error])
-            case .tooLong: catalog.say("cli.file.tooLong", ["size": ScriptFile.sizeLimit >> 20])
+            case .system(let error): catalog.say("cli.file.unreadable", "reason" => error)
+            case .tooLong: catalog.say("cli.file.tooLong", "size" => ScriptFile.sizeLimit >> 20)
             case .notText: catalog.say("cli.file.notText")
             case .invalidUTF16: catalog.say("cli.file.invalidUTF16")
             }

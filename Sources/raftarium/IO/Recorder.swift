@@ -1,3 +1,4 @@
+import Localization
 import Narrators
 import Platform
 import RaftSim
@@ -124,7 +125,7 @@ final class Recorder {
     /// The warning to print on exit if some or all of the recording is not on disk.
     var exitWarning: String? {
         writeError.map {
-            say(hasWritten ? "cli.look.notRecorded" : "cli.look.nothingRecorded", ["problem": $0])
+            say(hasWritten ? "cli.look.notRecorded" : "cli.look.nothingRecorded", "problem" => $0)
         }
     }
 
@@ -133,10 +134,10 @@ final class Recorder {
     func exportAdvice(hasCaptions: Bool) -> [String] {
         var lines: [String] = []
         if hasCaptions || file === chosen {
-            lines.append(say("cli.look.publish", ["file": url.path.shellQuoted]))
+            lines.append(say("cli.look.publish", "file" => url.path.shellQuoted))
         }
         if let chosen, chosen !== file {
-            lines.append(say("cli.look.publishEarlier", ["file": chosen.url.path.shellQuoted]))
+            lines.append(say("cli.look.publishEarlier", "file" => chosen.url.path.shellQuoted))
         }
         return lines
     }
@@ -193,7 +194,7 @@ final class Recorder {
         body(target)
         guard target.url != old else { return }
         let (from, to) = (old.lastPathComponent, target.url.lastPathComponent)
-        renameNotices.append(l10n.say("notice.recordingMoved", ["old": from, "new": to]))
+        renameNotices.append(l10n.say("notice.recordingMoved", "old" => from, "new" => to))
         if target === file { didBegin(url) }
     }
 
@@ -230,7 +231,8 @@ final class Recorder {
         guard isChosen else { return }
         renameNotices.append(
             l10n.say(
-                "notice.recordedApart", ["old": old.url.lastPathComponent, "new": url.pathFromHome])
+                "notice.recordedApart", "old" => old.url.lastPathComponent,
+                "new" => url.pathFromHome)
         )
     }
 }

@@ -5,6 +5,9 @@ import Synchronization
 /// Microseconds of real time since an arbitrary starting point.
 func realMicroseconds() -> Int { nanoseconds(CLOCK_MONOTONIC) / 1_000 }
 
+/// The same, as the screen counts it.
+func realClock() -> Int64 { Int64(realMicroseconds()) }
+
 /// CPU time of this process so far.
 func cpuNanoseconds() -> Int { nanoseconds(CLOCK_PROCESS_CPUTIME_ID) }
 

@@ -2,6 +2,7 @@ import AttachUI
 import ContentLibrary
 import Exports
 import Localization
+import Narrators
 import RaftSim
 import Visualizer
 
@@ -42,9 +43,9 @@ extension ScriptSource {
         do { try script.addHandout() } catch {
             switch error {
             case .tooLong:
-                return say("cli.export.handoutTooLong", ["file": name, "count": Handout.mostRows])
+                return say("cli.export.handoutTooLong", "file" => name, "count" => Handout.mostRows)
             case .diverges(let time):
-                return say("cli.export.handoutDiverges", ["file": name, "time": l10n.time(time)])
+                return say("cli.export.handoutDiverges", "file" => name, "time" => l10n.time(time))
             }
         }
         return nil
@@ -56,14 +57,14 @@ extension ScriptSource {
             let option: String = branch.shellQuoted
             printError(
                 "\(name): "
-                    + say("cli.export.otherBranch", count: captions.count, ["branch": option]))
+                    + say("cli.export.otherBranch", count: captions.count, "branch" => option))
             for caption in captions { printError("  " + caption) }
         }
         for item in span.uncheckedCaptions {
             printError(
                 say(
                     "cli.export.unchecked",
-                    ["file": name, "line": item.line, "caption": item.narration]))
+                    "file" => name, "line" => item.line, "caption" => item.narration))
         }
         if !span.uncheckedCaptions.isEmpty { printError(say("cli.export.howToCheck")) }
     }

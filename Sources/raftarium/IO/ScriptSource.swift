@@ -44,7 +44,7 @@ struct ScriptSource {
         let isLatest: Bool = name != path(of: name)
         let name = path(of: name)
         if isLatest, !FileManager.default.fileExists(atPath: name) {
-            throw reportError(say("cli.file.latestIsGone", ["file": name]))
+            throw reportError(say("cli.file.latestIsGone", "file" => name))
         }
         // A folder, such as an exported site, doesn't hide the lesson that it is named after.
         if !TextFile.isRegular(name), let scenario = ScenarioLibrary.named(name) {
@@ -52,7 +52,7 @@ struct ScriptSource {
         }
         if !FileManager.default.fileExists(atPath: name), name != "-" {
             if name == newest {
-                throw reportError(say("cli.resume.none", ["folder": StateFolder().recordings.path]))
+                throw reportError(say("cli.resume.none", "folder" => StateFolder().recordings.path))
             }
             if let story = stories.first(where: { $0.path == name }) {
                 return try ScriptSource(name: name, text: Array(story.text.utf8))
@@ -63,7 +63,7 @@ struct ScriptSource {
                 ? stories.map(\.path) : ScenarioLibrary.all.map(\.name) + others
             let advice =
                 NameSuggestion.question(for: name, among: names) ?? say("cli.suggestion.scenarios")
-            throw reportError(say("cli.file.noSuchText", ["name": name, "advice": advice]))
+            throw reportError(say("cli.file.noSuchText", "name" => name, "advice" => advice))
         }
         return try ScriptSource(
             name: ScriptFile.name(of: name), text: try ScriptFile.bytes(of: name),
@@ -99,7 +99,7 @@ struct ScriptSource {
         } catch {
             ParseErrorFormatter(l10n).messages(error).forEach(printError)
             if let version = Recorder.newerWriter(of: text) {
-                printError(say("cli.file.newer", ["file": name, "version": version]))
+                printError(say("cli.file.newer", "file" => name, "version" => version))
             }
             throw ExitCode(2)
         }
@@ -108,7 +108,7 @@ struct ScriptSource {
         printError(
             say(
                 isWhole ? "cli.file.unfinishedButWhole" : "cli.file.unfinished",
-                ["file": name, "line": lastLine]))
+                "file" => name, "line" => lastLine))
     }
 
     /// Earlier versions accepted a `focus` on a node that doesn't exist, so it is not an error.
@@ -127,7 +127,7 @@ struct ScriptSource {
             printError(
                 say(
                     "cli.file.focusOnAbsentNode",
-                    ["file": name, "line": line.number, "node": node, "last": NodeID(count)]))
+                    "file" => name, "line" => line.number, "node" => node, "last" => NodeID(count)))
         }
     }
 
@@ -177,7 +177,7 @@ struct ScriptSource {
             if plan.options.rules == rules, isRecording || session.isRecorded { continue }
             guard !isRecording else {
                 let own = plan.options.rules.rawValue
-                throw reportError(say("cli.file.hasRules", ["file": name, "rules": own]))
+                throw reportError(say("cli.file.hasRules", "file" => name, "rules" => own))
             }
             plan.run(on: .newest)
             do { try plan.adopt(rules) } catch {
@@ -192,7 +192,7 @@ struct ScriptSource {
     /// - Throws: `ExitCode(2)` if the script created no cluster.
     func checkCluster(_ runner: SessionRunner) throws {
         guard runner.history == nil else { return }
-        throw reportError(say("cli.file.noCluster", ["file": name]))
+        throw reportError(say("cli.file.noCluster", "file" => name))
     }
 
     /// Refuses an observed cluster, which cannot run a changed script.

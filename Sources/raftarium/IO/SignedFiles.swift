@@ -1,3 +1,5 @@
+import Localization
+import Narrators
 import Platform
 
 /// The files of an export that has a folder of its own. Each ends with a `SignedText` comment, or
@@ -12,11 +14,11 @@ enum SignedFiles {
     static func save(signed files: [(path: String, bytes: [UInt8])], creating folder: String) throws
     {
         if let foreign = files.first(where: { exists($0.path) && !isOurs($0.path) }) {
-            throw reportError(say("cli.export.notOurs", ["file": foreign.path]))
+            throw reportError(say("cli.export.notOurs", "file" => foreign.path))
         }
         guard mkdir(folder, 0o777) == 0 || errno == EEXIST else {
             let reason = SystemError(code: errno)
-            throw reportError(say("cli.file.unwritable", ["file": folder, "reason": reason]))
+            throw reportError(say("cli.file.unwritable", "file" => folder, "reason" => reason))
         }
         for file in files { try TextFile.replace(file.path, withBytes: file.bytes) }
     }

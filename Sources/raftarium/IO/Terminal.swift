@@ -1,4 +1,6 @@
 import CursesTerminal
+import Localization
+import Narrators
 import Platform
 
 /// The size of the terminal that standard output goes to.
@@ -52,8 +54,8 @@ extension TerminalError {
         case .notATerminal: say("cli.terminal.none")
         case .noKeyboard: say("cli.terminal.noKeyboard")
         case .unknown(""): say("cli.terminal.noName")
-        case .unknown(let name): say("cli.terminal.unknown", ["name": name])
-        case .cannotPlaceCursor(let name): say("cli.terminal.noCursor", ["name": name])
+        case .unknown(let name): say("cli.terminal.unknown", "name" => name)
+        case .cannotPlaceCursor(let name): say("cli.terminal.noCursor", "name" => name)
         }
     }
 }
@@ -66,10 +68,10 @@ enum CrashMessage {
         let name = terminal.isEmpty ? say("cli.info.notSet") : terminal
         var facts = [say("cli.crash.lines"), Raftarium.version, "TERM=\(name)"]
         if let path = recording?.path {
-            lines.append(say("cli.crash.kept", ["file": path.shellQuoted]))
+            lines.append(say("cli.crash.kept", "file" => path.shellQuoted))
             facts.insert(say("cli.crash.file"), at: 0)
         }
-        lines.append(say("cli.crash.report", ["facts": facts.joined(separator: ", ")]))
+        lines.append(say("cli.crash.report", "facts" => facts.joined(separator: ", ")))
         CursesTerminal.setCrashMessage("\n" + lines.joined(separator: "\n") + "\n")
     }
 }

@@ -1,3 +1,5 @@
+import Localization
+import Narrators
 import Platform
 
 /// Writes whole files so that nobody ever sees a half-written one.
@@ -16,9 +18,9 @@ enum TextFile {
             guard let backup = try replaceContents(bytes, at: path, keepsOld: keepsOld) else {
                 return
             }
-            printError(say("cli.file.movedAside", ["file": path, "backup": backup]))
+            printError(say("cli.file.movedAside", "file" => path, "backup" => backup))
         } catch {
-            throw reportError(say("cli.file.unwritable", ["file": path, "reason": error]))
+            throw reportError(say("cli.file.unwritable", "file" => path, "reason" => error))
         }
     }
 

@@ -1,4 +1,6 @@
 import AttachProcess
+import Localization
+import Narrators
 import Platform
 
 /// Collects the characters of some SVG images, to warn of those that no installed font has.
@@ -35,7 +37,7 @@ struct FontCheck {
         let examples: String = missing.prefix(Self.mostNamed).map(String.init).joined(
             separator: " ")
         let packages: String = Set(missing.map(Self.package)).sorted().joined(separator: " ")
-        return say("cli.export.noFonts", ["letters": examples, "packages": packages])
+        return say("cli.export.noFonts", "letters" => examples, "packages" => packages)
     }
 
     private static func package(for scalar: Unicode.Scalar) -> String {

@@ -1,4 +1,6 @@
 import Exports
+import Localization
+import Narrators
 
 /// Makes the PNG, GIF or MP4 data of one output, and shows the progress. It writes no file of the
 /// user's, so a failure or an interruption leaves none half written.
@@ -16,7 +18,7 @@ struct ImageExport {
         guard !svgs.isEmpty else { return [] }
         try ImageTool.require([.rasterizer], for: target)
         if svgs.contains(where: Self.isTooTall) {
-            throw reportError(say("cli.export.tooTall", ["file": target]))
+            throw reportError(say("cli.export.tooTall", "file" => target))
         }
         var fonts = FontCheck()
         defer { fonts.warning.map(printError) }
@@ -72,7 +74,8 @@ struct ImageExport {
     private func reporting<Result>(_ work: () throws(ImageTool.Failure) -> Result) throws -> Result
     {
         do { return try progress.showing(target, work) } catch {
-            throw reportError(say("cli.export.notMade", ["file": target, "reason": error.message]))
+            throw reportError(
+                say("cli.export.notMade", "file" => target, "reason" => error.message))
         }
     }
 }

@@ -1,4 +1,6 @@
 import AttachProcess
+import Localization
+import Narrators
 import Platform
 
 /// A program that an export runs to make pixels. Nothing else in Raftarium needs it.
@@ -29,10 +31,8 @@ enum ImageTool: String {
         throw reportError(
             say(
                 "cli.export.needsTools",
-                [
-                    "file": target, "programs": missing.map(\.rawValue).joined(separator: ", "),
-                    "packages": missing.map(\.package).joined(separator: " "),
-                ]))
+                "file" => target, "programs" => missing.map(\.rawValue).joined(separator: ", "),
+                "packages" => missing.map(\.package).joined(separator: " ")))
     }
 
     /// Its absolute path, because it runs in another folder; nil if it is not installed.
@@ -58,11 +58,11 @@ enum ImageTool: String {
             let lines = errors.split(separator: "\n").suffix(Self.reportedLines)
             reason =
                 lines.isEmpty
-                ? say("cli.export.toolStatus", ["code": Int(code)]) : lines.joined(separator: "\n")
+                ? say("cli.export.toolStatus", "code" => Int(code)) : lines.joined(separator: "\n")
         } catch {
             reason = error.reason
         }
         throw Failure(
-            message: say("cli.export.toolFailed", ["program": rawValue, "reason": reason]))
+            message: say("cli.export.toolFailed", "program" => rawValue, "reason" => reason))
     }
 }

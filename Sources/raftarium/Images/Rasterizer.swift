@@ -1,4 +1,6 @@
 import AttachProcess
+import Localization
+import Narrators
 import Platform
 import RaftTrials
 import Synchronization
@@ -11,7 +13,7 @@ struct Rasterizer {
     init() throws(ImageTool.Failure) {
         do { folder = try TemporaryFolder() } catch {
             throw ImageTool.Failure(
-                message: say("cli.file.unwritable", ["file": error.path, "reason": error.reason]))
+                message: say("cli.file.unwritable", "file" => error.path, "reason" => error.reason))
         }
     }
 
@@ -57,14 +59,14 @@ struct Rasterizer {
         do { try Data(text.utf8).write(to: URL(fileURLWithPath: path(of: name))) } catch {
             let reason: String = SystemError.message(error)
             throw ImageTool.Failure(
-                message: say("cli.file.unwritable", ["file": path(of: name), "reason": reason]))
+                message: say("cli.file.unwritable", "file" => path(of: name), "reason" => reason))
         }
     }
 
     /// What a tool has written into the folder.
     func contents(of name: String, from tool: ImageTool) throws(ImageTool.Failure) -> [UInt8] {
         guard let data = FileManager.default.contents(atPath: path(of: name)), !data.isEmpty else {
-            throw ImageTool.Failure(message: say("cli.export.noImage", ["program": tool.rawValue]))
+            throw ImageTool.Failure(message: say("cli.export.noImage", "program" => tool.rawValue))
         }
         return Array(data)
     }

@@ -1,4 +1,6 @@
 import Exports
+import Localization
+import Narrators
 import Platform
 
 /// Has ffmpeg join a film's frames, which are PNG or SVG files, into a GIF or an MP4.
@@ -18,7 +20,7 @@ struct VideoEncoder {
             guard let listing, !listing.isEmpty else { return .mp4(encoder: encoders[0]) }
             let words = Set(listing.split(whereSeparator: \.isWhitespace))
             guard let found = encoders.first(where: { words.contains($0[...]) }) else {
-                throw reportError(say("cli.export.noEncoder", ["file": target]))
+                throw reportError(say("cli.export.noEncoder", "file" => target))
             }
             return .mp4(encoder: found)
         }

@@ -34,14 +34,14 @@ extension Model {
         switch start {
         case .end:
             highlightChanges()
-            showNotice(l10n.say("cli.watch.isEnd", ["name": name]))
+            showNotice(l10n.say("cli.watch.isEnd", "name" => name))
         case .start: update(.goStart)
         // How the logs came about is the reader's question.
         case .presentation where hasGivenLogs:
             _ = begin(at: Self.markOfGivenLogs)
             clearNotice()
         case .presentation:
-            if !isPresenting { showNotice(l10n.say("cli.watch.noCaptions", ["name": name])) }
+            if !isPresenting { showNotice(l10n.say("cli.watch.noCaptions", "name" => name)) }
         }
         if start != .end, lessonName == nil, let note = world.earlierEngineNotice(l10n) {
             showNotice(note)
@@ -61,7 +61,7 @@ extension Model {
         lessonState.scriptExtent = ScriptExtent(of: history)
         guard let failure else { return }
         let reason: String = ErrorFormatter(l10n).message(failure)
-        showNotice(l10n.say("cli.watch.fails", ["name": name, "reason": reason]))
+        showNotice(l10n.say("cli.watch.fails", "name" => name, "reason" => reason))
     }
 
     /// Gives the model the built-in tour, lessons and counterexamples, in its language.

@@ -1,4 +1,6 @@
 import Foundation
+import Localization
+import Narrators
 import TestSupport
 import Testing
 
@@ -23,8 +25,8 @@ struct ProgramLanguageTests {
         let speech = ProgramLanguage(
             arguments: ["raftarium"],
             environment: ["XDG_CONFIG_HOME": folder.url.path, parts[0]: parts[1]])
-        #expect(speech.catalog.say("event.crashed", ["node": "n1"]) == "n1 stürzt ab")
-        #expect(speech.catalog.say("event.thawed", ["node": "n1"]) == "n1 is responsive again")
+        #expect(speech.catalog.say("event.crashed", "node" => "n1") == "n1 stürzt ab")
+        #expect(speech.catalog.say("event.thawed", "node" => "n1") == "n1 is responsive again")
         #expect(speech.problems.count == 1)
         #expect(
             speech.problems.first?.hasSuffix(
@@ -48,7 +50,7 @@ struct ProgramLanguageTests {
             toFile: path, atomically: true, encoding: .utf8)
         let speech = ProgramLanguage(
             arguments: ["raftarium", "--language=\(path)"], environment: [:])
-        #expect(speech.catalog.say("event.thawed", ["node": "n1"]) == "n1 ontdooit")
+        #expect(speech.catalog.say("event.thawed", "node" => "n1") == "n1 ontdooit")
         try "event.thawed = ".write(toFile: path, atomically: true, encoding: .utf8)
         let broken = ProgramLanguage(
             arguments: ["raftarium", "--language", path], environment: [:])

@@ -9,15 +9,15 @@ extension ArraySlice<UInt8> {
         reduce(14_695_981_039_346_656_037) { ($0 ^ UInt64($1)) &* 1_099_511_628_211 }
     }
 
-    /// The bytes as a whole number; nil if they contain anything but digits.
+    /// The bytes as a whole number; nil if they contain anything but digits, or it is too large.
     @inlinable package var number: Int? {
         guard !isEmpty, count < 16 else { return nil }
-        var number = 0
+        var number: Int64 = 0
         for byte in self {
             guard byte.isDigit else { return nil }
-            number = number * 10 + Int(byte - 0x30)
+            number = number * 10 + Int64(byte - 0x30)
         }
-        return number
+        return Int(exactly: number)
     }
 
     /// A number that may have a sign and a fraction.
@@ -32,11 +32,11 @@ extension ArraySlice<UInt8> {
     /// Parses plain digits with at most one decimal point, if they are few enough to be exact.
     @usableFromInline var plainDecimal: Double? {
         guard count < 17 else { return nil }
-        var (digits, scale, point) = (0, 1, endIndex)
+        var (digits, scale, point): (Int64, Int64, Int) = (0, 1, endIndex)
         for index in indices {
             let byte = self[index]
             if byte.isDigit {
-                digits = digits * 10 + Int(byte - 0x30)
+                digits = digits * 10 + Int64(byte - 0x30)
                 if point < index { scale *= 10 }
             } else if byte == UInt8(ascii: "."), point == endIndex, index > startIndex {
                 point = index

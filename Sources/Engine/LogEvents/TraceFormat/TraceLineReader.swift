@@ -18,7 +18,7 @@ package struct TraceLineReader: Sendable {
         let (meaning, eventTime) = read(fields, LogLine(number: number, bytes: bytes))
         let logged = eventTime ?? fields.leadingTime
         return ObservedLine(
-            number: number, time: logged.flatMap { Int(exactly: ($0 * 1_000).rounded()) } ?? 0,
+            number: number, time: logged.flatMap { Int64(exactly: ($0 * 1_000).rounded()) } ?? 0,
             text: logged == nil ? text : String(text.drop { $0 != " " }.drop { $0 == " " }),
             meaning: meaning)
     }

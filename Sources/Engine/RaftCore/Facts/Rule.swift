@@ -117,8 +117,5 @@ public enum Rule: UInt8, Sendable, CaseIterable {
     case sessionsExpireByLog
 
     /// The name under which facts and tests cite it.
-    public var name: String { Rule.names[Int(rawValue)] }
-
-    /// The names by raw value, cached because reflection is slow.
-    private static let names = allCases.map { String(describing: $0) }
+    public var name: String { description }
 }

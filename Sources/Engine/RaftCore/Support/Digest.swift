@@ -17,6 +17,7 @@ public struct Digest: Sendable {
     }
 
     public mutating func add(_ number: Int) { add(UInt64(bitPattern: Int64(number))) }
+    package mutating func add(_ number: Int64) { add(UInt64(bitPattern: number)) }
     public mutating func add(_ flag: Bool) { add(flag ? 1 : 0 as UInt64) }
     public mutating func add(_ node: NodeID) {
         if isTimeless { add(node == focus) } else { add(UInt64(node.rawValue)) }

@@ -22,6 +22,12 @@ public struct Random: Hashable, Sendable {
         range.lowerBound + next(below: range.count)
     }
 
+    /// The same for a range of times, which may be too long for `Int`.
+    package mutating func next(in range: ClosedRange<Int64>) -> Int64 {
+        let count = UInt64(range.upperBound - range.lowerBound) + 1
+        return range.lowerBound + Int64(next().multipliedFullWidth(by: count).high)
+    }
+
     /// Returns true with a probability of `parts` per million. Draws no number if the result is
     /// certain.
     public mutating func chance(partsPerMillion parts: Int) -> Bool {

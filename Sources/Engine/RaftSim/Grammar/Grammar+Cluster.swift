@@ -73,6 +73,12 @@ extension Grammar {
                 throw value.fail(.isNo(.optionValue), expected: .either(["on", "off"]))
             default:
                 try settings.add(name, value, alsoKnown: planNames)
+                if case .start(let start)? = settings.list.last?.value,
+                    max(start.index, start.term) > reader.numberLimit
+                {
+                    throw value.fail(
+                        .outOfRange, expected: .number(.number, in: 0...reader.numberLimit))
+                }
             }
         } while !reader.isAtEnd
         guard plan.nodes > 0 else {

@@ -117,7 +117,7 @@ extension Grammar {
         let node = try reader.node()
         guard !reader.isAtEnd else { return .crash(node, keep: nil) }
         let value = try reader.setting("keep", expected: .unsynced)
-        let keep = try TokenReader.number(value, in: 0...TokenReader.numberLimit)
+        let keep = try TokenReader.number(value, in: 0...reader.numberLimit)
         return .crash(node, keep: keep, isTorn: reader.take("torn"))
     }
 }

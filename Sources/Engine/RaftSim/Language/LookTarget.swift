@@ -24,7 +24,7 @@ public enum LookPane: String, Hashable, Sendable, CaseIterable {
 extension LookTarget {
     /// The words that can follow `look`, besides node names.
     static let words: [String] =
-        LookPane.allCases.map(\.rawValue) + ["zoom", "leader", "branches", "rows", "ring"]
+        LookPane.allCases.map { $0.rawValue } + ["zoom", "leader", "branches", "rows", "ring"]
 }
 
 extension LookTarget: CustomStringConvertible {

@@ -43,7 +43,7 @@ extension TokenReader {
             let parts = text.dropFirst().split(
                 separator: "+", maxSplits: 1, omittingEmptySubsequences: false)
             guard let count = parts.first.flatMap(Quantity.integer),
-                count <= TokenReader.numberLimit
+                count <= numberLimit
             else { throw start.fail(.isNo(.position), expected: .a(.moment)) }
             guard parts.count == 2 else { return .step(count) }
             guard let later = Duration(parts[1]) else {

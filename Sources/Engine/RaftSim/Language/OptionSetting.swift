@@ -68,7 +68,7 @@ extension OptionKind {
         case .number(let range):
             Quantity.integer(text).flatMap { range.contains($0) ? .number($0) : nil }
         case .size(let range):
-            Quantity.size.value(of: text).flatMap { range.contains($0) ? .size($0) : nil }
+            Quantity.size.wideValue(of: text).flatMap { range.contains($0) ? .size($0) : nil }
         case .machine: Machine(rawValue: String(text)).map { .machine($0) }
         case .keys: OptionKind.keys(text).map { .keys($0) }
         case .share:
@@ -101,7 +101,7 @@ extension OptionKind {
         let parts = text.split(separator: "/", omittingEmptySubsequences: false)
         guard parts.count == 2, let index = Quantity.integer(parts[0]),
             let term = Quantity.integer(parts[1]), (index == 0) == (term == 0),
-            max(index, term) <= TokenReader.numberLimit
+            max(index, term) <= NumberLimit.stored
         else { return nil }
         return Position(index: index, term: term)
     }

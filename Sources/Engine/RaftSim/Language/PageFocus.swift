@@ -109,7 +109,7 @@ extension TokenReader {
 
     /// Parses `4` or `4..10`.
     private mutating func indexRange() throws(ParseError) -> ClosedRange<LogIndex> {
-        let all = 1...TokenReader.numberLimit
+        let all = 1...numberLimit
         var word = try word(.number(.index, in: all))
         let ends = Quantity.rangeEnds(of: word.text)
         word.text = ends.low

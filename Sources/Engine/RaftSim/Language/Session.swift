@@ -134,7 +134,7 @@ extension Session {
     }
 
     /// Whether the recorder wrote the script: it has digests, or commands with step counts.
-    package var isRecorded: Bool { lines.contains(where: \.isRecorded) }
+    package var isRecorded: Bool { lines.contains { $0.isRecorded } }
 
     /// The engine version that runs this script.
     public var engine: Engine { plan?.options.actualEngine ?? .newest }

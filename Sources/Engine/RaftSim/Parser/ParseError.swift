@@ -148,7 +148,7 @@ extension ParseError {
         case written(String)
         case duration(from: Duration, to: Duration)
         /// In bytes.
-        case size(ClosedRange<Int>)
+        case size(ClosedRange<ByteCount>)
         case escape(Unicode.Scalar)
         case escapedByte(UInt8)
         case levels(Int)

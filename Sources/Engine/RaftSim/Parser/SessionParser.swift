@@ -6,6 +6,7 @@ public struct SessionParser: Sendable {
     private let admitsAbsentNodes: Bool
     /// Whether the text is a recording. A program wrote it, so its words are taken literally.
     var isRecording = false
+    package var numberLimit: Int = NumberLimit.stored
 
     /// The maximum number of errors reported for one script.
     static let errorLimit = 100
@@ -179,7 +180,7 @@ public struct SessionParser: Sendable {
         let tokens = try lexer.tokens()
         guard !tokens.isEmpty else { return nil }
         if range.count > SessionLimits.lineBytes / 8 { try SessionParser.checkLength(tokens) }
-        var reader = TokenReader(tokens, endColumn: lexer.column)
+        var reader = TokenReader(tokens, endColumn: lexer.column, numberLimit: numberLimit)
         var moment = try reader.moment()
         var laterAmongInputs = Duration.zero
         if case .step(let count, let later) = moment, reader.take("after") {
@@ -193,7 +194,7 @@ public struct SessionParser: Sendable {
             throw reader.fail(.misplaced, expected: .oneOf(["say", "ask"]))
         }
         let command = try Grammar.command(&reader)
-        if isRecorded, command.takesFreeText, tokens.contains(where: \.isInTypographicQuotes) {
+        if isRecorded, command.takesFreeText, tokens.contains(where: { $0.isInTypographicQuotes }) {
             return try parseExactly(text, range: range, number: number, isRecorded: false)
         }
         var line = SessionLine(number: number, column: column, moment: moment, command)
@@ -250,7 +251,8 @@ extension SessionParser {
     ) throws(ParseError) -> Value {
         func readExactly(_ text: [UInt8]) throws(ParseError) -> Value {
             var lexer = Lexer(text, range: text.indices)
-            var reader = TokenReader(try lexer.tokens(), endColumn: lexer.column)
+            var reader = TokenReader(
+                try lexer.tokens(), endColumn: lexer.column, numberLimit: NumberLimit.typed)
             let value = try parse(&reader)
             try reader.finish()
             return value
@@ -282,7 +284,7 @@ extension SessionParser {
             let bytes = Array(line)
             let code = (try? parser.parseLine(bytes))?.written
             let comment = SessionParser.comment(of: bytes)
-            let parts = [code, comment].compactMap({ $0 })
+            let parts = [code, comment].compactMap { $0 }
             defer { followsBlank = parts.isEmpty }
             if parts.isEmpty { continue }
             // Keep at most one blank line between two lines, and none at the start or the end.

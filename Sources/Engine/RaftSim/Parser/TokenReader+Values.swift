@@ -2,12 +2,13 @@ import RaftStore
 
 /// Numbers, durations and data.
 extension TokenReader {
-    /// The largest index, term or message number that the language accepts.
-    static let numberLimit = Int(clamping: 1_000_000_000_000_000 as Int64)
+    mutating func number(_ counted: ParseError.Counted) throws(ParseError) -> Int {
+        try number(counted, in: 0...numberLimit)
+    }
 
-    mutating func number(
-        _ counted: ParseError.Counted, in range: ClosedRange<Int> = 0...numberLimit
-    ) throws(ParseError) -> Int {
+    mutating func number(_ counted: ParseError.Counted, in range: ClosedRange<Int>)
+        throws(ParseError) -> Int
+    {
         try TokenReader.number(word(.number(counted, in: range)), counted, in: range)
     }
 
@@ -35,8 +36,8 @@ extension TokenReader {
 
     /// The number of a message such as `m7`.
     mutating func message() throws(ParseError) -> MessageNumber {
-        try parseWord(.message, expected: .message) {
-            $0.number(after: "m", upTo: Self.numberLimit)
+        try parseWord(.message, expected: .message) { [numberLimit] in
+            $0.number(after: "m", upTo: numberLimit)
         }
     }
 
@@ -125,10 +126,10 @@ extension TokenReader {
             switch name.text {
             case "region":
                 header.region = try TokenReader.number(
-                    value, .region, in: 1...TokenReader.numberLimit)
-            case "epoch": header.epoch = try TokenReader.epoch(value)
+                    value, .region, in: 1...numberLimit)
+            case "epoch": header.epoch = try epoch(value)
             case "term":
-                header.term = try TokenReader.number(value, .term, in: 1...TokenReader.numberLimit)
+                header.term = try TokenReader.number(value, .term, in: 1...numberLimit)
             default:
                 // The user may have typed `x=5`, as a log shows it, meaning `put x 5`.
                 throw name.fail(
@@ -142,10 +143,10 @@ extension TokenReader {
     /// Parses `epoch=3/1` if it comes next.
     mutating func epochIfAny() throws(ParseError) -> RegionEpoch? {
         guard bareWord?.hasPrefix("epoch=") == true else { return nil }
-        return try TokenReader.epoch(try assignment(.a(.epoch)).value)
+        return try epoch(try assignment(.a(.epoch)).value)
     }
 
-    private static func epoch(_ word: SourceWord) throws(ParseError) -> RegionEpoch {
+    private func epoch(_ word: SourceWord) throws(ParseError) -> RegionEpoch {
         let parts = word.text.split(separator: "/", omittingEmptySubsequences: false)
         guard parts.count == 2, let conf = Quantity.integer(parts[0]),
             let version = Quantity.integer(parts[1]), max(conf, version) <= numberLimit

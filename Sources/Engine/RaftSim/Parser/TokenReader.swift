@@ -46,11 +46,14 @@ struct TokenReader {
     let tokens: [Token]
     /// The column just past the end of the line.
     let endColumn: Int
+    /// The largest index, term or message number that it accepts.
+    let numberLimit: Int
     private(set) var next = 0
     /// The highest-numbered node named so far, with the word that named it.
     private(set) var highestNode: LocatedNode?
 
-    init(_ tokens: [Token], endColumn: Int) {
+    init(_ tokens: [Token], endColumn: Int, numberLimit: Int) {
+        self.numberLimit = numberLimit
         self.tokens = tokens
         self.endColumn = endColumn
     }

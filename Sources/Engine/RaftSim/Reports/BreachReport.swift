@@ -106,7 +106,7 @@ extension StoreBreach {
         case .lastNotKept(let noted): ("lastNotKept", [.position("noted", noted)])
         case .entriesLeftBehind(let index): ("entriesLeftBehind", [.number("through", index)])
         case .cannotStart(let error): ("cannotStart", error.operands)
-        case .standsStill(let work): ("standsStill", [.word("work", String(describing: work))])
+        case .standsStill(let work): ("standsStill", [.word("work", work.description)])
         }
     }
 }

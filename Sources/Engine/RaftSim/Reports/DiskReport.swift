@@ -26,7 +26,7 @@ enum DiskReport {
                 let records = disk.keyValue.durable
                 json.field("applied", records.apply.applied)
                 json.field("truncated", records.apply.truncated)
-                json.field("region", String(describing: records.region.status))
+                json.field("region", records.region.status.description)
                 json.objects("sessions", of: records.data.sessions.all) { json, session in
                     json.field("client", session.client)
                     json.field("serial", session.serial)
@@ -54,7 +54,7 @@ enum DiskReport {
         json.field("last", raft.log.entries.last)
         json.field("machine", peer.machine.position)
         json.field("keys", peer.machine.data.count)
-        json.field("phase", String(describing: peer.phase))
+        json.field("phase", peer.phase.description)
         json.field("queue", peer.queue.count)
         json.array("proposals", of: peer.proposals.waiting) { json, waiting in
             let numbers = [waiting.request, waiting.position.index, waiting.position.term]

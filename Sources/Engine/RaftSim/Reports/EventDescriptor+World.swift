@@ -37,7 +37,7 @@ extension Event.Kind {
             row(
                 "violated", .story, .faults,
                 [
-                    .word("invariant", String(describing: violation.invariant)),
+                    .word("invariant", violation.invariant.description),
                     .node("other", violation.other), .position("position", violation.position),
                 ] + violation.breach.operands)
         }
@@ -202,7 +202,7 @@ extension OrderEvent {
                 says: clients == 0 ? "event.clientsStopped" : "event.clientsStarted",
                 count: clients, [.number("clients", clients)])
         case .wentOn(let invariant):
-            row("wentOn", .story, .faults, [.word("invariant", String(describing: invariant))])
+            row("wentOn", .story, .faults, [.word("invariant", invariant.description)])
         case .cannotStart(let error):
             row("cannotStart", .story, .faults, says: "event.cannotStart", error.operands)
         }

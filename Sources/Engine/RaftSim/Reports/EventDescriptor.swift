@@ -32,11 +32,6 @@ package struct EventDescriptor: Sendable {
     }
 }
 
-#if !hasFeature(Embedded)
-    /// A case of an enum, which `String(describing:)` names.
-    typealias NamedCase = Sendable
-#endif
-
 /// What events are about.
 package enum EventSubject: String, Sendable, CaseIterable {
     case votes, appends, commits, snapshots, clients, faults
@@ -113,8 +108,8 @@ package struct EventOperand: Sendable {
     }
 
     // Operands that many events share.
-    static func reason(_ value: some NamedCase) -> EventOperand {
-        .word("reason", String(describing: value))
+    static func reason(_ value: some CustomStringConvertible) -> EventOperand {
+        .word("reason", value.description)
     }
     static func peer(_ id: NodeID) -> EventOperand { .node("peer", id) }
     static func message(_ number: MessageNumber) -> EventOperand {
@@ -138,10 +133,11 @@ package struct EventOperand: Sendable {
     /// One of several reasons or states; the catalog keys are named after the enum's cases.
     /// - Parameter word: Its name in reports, if that is not the name of the case.
     static func one(
-        _ key: String, _ value: some NamedCase, word: String? = nil, of family: String,
+        _ key: String, _ value: some CustomStringConvertible, word: String? = nil,
+        of family: String,
         as placeholder: String? = nil
     ) -> EventOperand {
-        let name = String(describing: value)
+        let name = value.description
         return EventOperand(key, .one(word ?? name, phrase: "\(family).\(name)"), placeholder)
     }
 }

@@ -45,6 +45,7 @@ public struct JSONText: Sendable {
     }
 
     public mutating func field(_ key: String, _ value: Int) { field(key, raw: String(value)) }
+    package mutating func field(_ key: String, _ value: Int64) { field(key, raw: String(value)) }
 
     /// Writes null if the value is not known.
     public mutating func field(_ key: String, ifKnown value: Int?) {
@@ -82,6 +83,7 @@ public struct JSONText: Sendable {
     }
 
     public mutating func value(_ number: Int) { raw(String(number)) }
+    package mutating func value(_ number: Int64) { raw(String(number)) }
 
     public mutating func value(_ string: String) {
         let isPlain = string.utf8.allSatisfy {

@@ -31,8 +31,8 @@ package struct RecordingCopy {
         kept = original
         guard isSigned || session.isRecorded else { return }
         let lines: [SessionLine] = session.lines
-        var numbers = Set(lines.filter(\.isTitle).dropLast().map(\.number))
-        if lines.contains(where: \.removesNarration) {
+        var numbers = Set(lines.filter { $0.isTitle }.dropLast().map { $0.number })
+        if lines.contains(where: { $0.removesNarration }) {
             guard let walkthrough = replay() else { return nil }
             let remaining: [Narrated] = Self.remainingItems(of: walkthrough)
             numbers.formUnion(Self.removedLines(among: lines, remaining: remaining))
@@ -55,7 +55,7 @@ package struct RecordingCopy {
     /// A what-if copies the captions to its branch. Removing one withdraws its other copies too.
     private static func remainingItems(of walkthrough: Walkthrough) -> [Narrated] {
         let withdrawn = Set(walkthrough.runner.withdrawnLines)
-        let presented = Set(walkthrough.presentedItems.map(\.line))
+        let presented = Set(walkthrough.presentedItems.map { $0.line })
         return walkthrough.items.filter {
             presented.contains($0.line) || !withdrawn.contains($0.narration)
         }
@@ -63,7 +63,7 @@ package struct RecordingCopy {
 
     /// The numbers of the lines that were removed, and of the lines that removed them.
     private static func removedLines(among lines: [SessionLine], remaining: [Narrated]) -> [Int] {
-        let remainingNumbers = Set(remaining.map(\.line))
+        let remainingNumbers = Set(remaining.map { $0.line })
         let needed: Set<String> = marksWithDependents(in: lines)
         return lines.filter { line in
             switch line.narration {
@@ -72,7 +72,7 @@ package struct RecordingCopy {
             case .say, .ask, .mark: !remainingNumbers.contains(line.number)
             default: false
             }
-        }.map(\.number)
+        }.map { $0.number }
     }
 
     /// The marks from which an expectation may count. Without them, the copy would fail to replay.
@@ -94,10 +94,10 @@ package struct RecordingCopy {
     /// Exchanges the lines of each moment, so that they are written in the order of their ranks.
     private mutating func restoreOrder(of items: [Narrated], in lines: [SessionLine]) {
         // Only a line that names its moment can stand elsewhere.
-        let movable = Set(lines.filter { $0.moment != nil }.map(\.number))
+        let movable = Set(lines.filter { $0.moment != nil }.map { $0.number })
         let presented = items.filter { $0.narration.isPresented && movable.contains($0.line) }
-        for group in Dictionary(grouping: presented, by: \.exactPlace).values {
-            let ranked: [Int] = group.sorted { $0.order < $1.order }.map(\.line)
+        for group in Dictionary(grouping: presented, by: { $0.exactPlace }).values {
+            let ranked: [Int] = group.sorted { $0.order < $1.order }.map { $0.line }
             for (slot, number) in zip(ranked.sorted(), ranked) {
                 kept[slot - 1] = original[number - 1]
             }

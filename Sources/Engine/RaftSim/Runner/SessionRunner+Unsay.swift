@@ -28,7 +28,7 @@ extension SessionRunner {
         }
         return vacancies.filter { vacancy in
             !present.contains { $0.order >= vacancy.order && $0.narration == vacancy.narration }
-        }.map(\.narration)
+        }.map { $0.narration }
     }
 
     /// The last `say`, `mark` or `ask` on the path to the cursor, or the last one with this text.

@@ -17,7 +17,7 @@ extension Walkthrough {
                 true
             }
         }
-        let teachesLines = presentedItems.map(\.narration).filter {
+        let teachesLines = presentedItems.map { $0.narration }.filter {
             if case .teaches = $0 { keepsExpectations } else { false }
         }
         let header = ((title.map { [.title($0)] } ?? []) + teachesLines).map {
@@ -48,7 +48,7 @@ extension Walkthrough {
     /// Attached code can't run here, so its script repeats the recorded steps of the branch.
     private func observations(in branch: History) -> [SessionLine] {
         var (history, lines) = (branch, [SessionLine]())
-        let items = Dictionary(grouping: bodyItems, by: \.step)
+        let items = Dictionary(grouping: bodyItems, by: { $0.step })
         for step in 0...branch.branch.tip.steps {
             history.go(toStep: step)
             if let text = history.world.logLine(ofStep: step)?.text {
@@ -76,7 +76,7 @@ extension Walkthrough {
 
     /// Whether both have their narration at the same steps and end with the same cluster.
     private func isEquivalent(_ other: Walkthrough) -> Bool {
-        guard bodyItems.map(\.step) == other.bodyItems.map(\.step),
+        guard bodyItems.map({ $0.step }) == other.bodyItems.map({ $0.step }),
             let world = runner.history?.world,
             let expected = other.runner.history?.end
         else { return false }

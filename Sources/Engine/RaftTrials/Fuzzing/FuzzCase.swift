@@ -33,7 +33,7 @@ package struct FuzzCase: Hashable, Sendable {
         members changesMembers: Bool? = nil, rules: RuleSet = .default,
         timeouts: TimeoutMode = .auto
     ) {
-        let members = changesMembers ?? bugs.contains(where: \.isAboutMembers)
+        let members = changesMembers ?? bugs.contains { $0.isAboutMembers }
         self.changesMembership = members
         self.seed = seed
         self.bugs = bugs

@@ -41,7 +41,7 @@ extension FuzzRun {
     private mutating func proposeUnacknowledged(at leader: NodeID) {
         apply(.links(.healAll))
         advance(100)
-        for node in world.nodes.map(\.id) where node != leader {
+        for node in world.nodes.map({ $0.id }) where node != leader {
             apply(.links(.cut(LinkChoice(from: node, to: leader, isOneWay: true))))
         }
         for _ in 0..<3 { propose(at: leader) }

@@ -13,7 +13,7 @@ extension FuzzRun {
         case .crash: apply(.crash(anyNode(), keep: random.pick([nil, nil, 0])))
         case .restart: if let id = any(where: { !$0.isUp }) { apply(.restart(id)) }
         case .freeze: apply(.freeze(anyNode()))
-        case .thaw: if let id = any(where: \.isFrozen) { apply(.thaw(id)) }
+        case .thaw: if let id = any(where: { $0.isFrozen }) { apply(.thaw(id)) }
         case .partition: apply(.links(.partition([anySide()])))
         case .isolate: apply(.links(.isolate(leaderOrAnyNode())))
         case .cutOneWay:
@@ -27,7 +27,7 @@ extension FuzzRun {
             apply(.message(number, .delay(.milliseconds(random.pick([20, 100, 400, 1_500])))))
         case .hold: if let number = anyFlight() { apply(.message(number, .hold)) }
         case .release:
-            let held = world.network.flights.filter(\.isHeld)
+            let held = world.network.flights.filter { $0.isHeld }
             if !held.isEmpty { apply(.message(random.pick(held).number, .release)) }
         case .compact: compact(anyNode())
         case .campaign: apply(.campaign(anyNode()))
@@ -176,7 +176,7 @@ extension FuzzRun {
             $0.message.kind == .append && $0.message.from == leader
         }
         // In a storm of messages there may be a hundred thousand of them.
-        let held = appends.prefix(500).map(\.number)
+        let held = appends.prefix(500).map { $0.number }
         for number in held {
             if random.chance(partsPerMillion: 500_000) { apply(.message(number, .duplicate)) }
             apply(.message(number, .hold))
@@ -200,7 +200,7 @@ extension FuzzRun {
     private mutating func muffle() {
         let id = leaderOrAnyNode()
         let isDeaf = random.chance(partsPerMillion: 500_000)
-        for other in world.nodes.map(\.id) where other != id {
+        for other in world.nodes.map({ $0.id }) where other != id {
             let link = LinkChoice(
                 from: isDeaf ? other : id, to: isDeaf ? id : other, isOneWay: true)
             apply(.links(.cut(link)))
@@ -235,7 +235,7 @@ extension FuzzRun {
         apply(.campaign(id))
         let notices = awaitFlights(atMost: 100) {
             $0.stamp?.tellsRemoval == true && $0.message.to == id
-        }.map(\.number)
+        }.map { $0.number }
         for number in notices { apply(.message(number, .hold)) }
         if let leader = world.leader { apply(.change(leader, ConfigurationChange([.voter(id)]))) }
         advance(random.pick([50, 200, 600]))

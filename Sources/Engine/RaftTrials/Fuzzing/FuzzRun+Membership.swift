@@ -127,7 +127,7 @@ extension FuzzRun {
     /// from an earlier term are ignored, so catching up unaided could take minutes.
     mutating func helpElection() {
         guard world.leader == nil, let winner = world.electable else { return }
-        let latest = world.nodes.filter(\.isUp).map(\.peer.raft.term).max() ?? 0
+        let latest = world.nodes.filter { $0.isUp }.map { $0.peer.raft.term }.max() ?? 0
         while !isOver, let own = world.node(winner)?.peer.raft.term, own <= latest {
             apply(.campaign(winner))
             advance(10)

@@ -38,7 +38,7 @@ extension FuzzRun {
         else { return }
         let sender = NodeID(index + 1)
         advance(random.pick([0, 0, 2, 6, 15]))
-        let chunks = world.network.flights.filter(\.isChunk)
+        let chunks = world.network.flights.filter { $0.isChunk }
         switch random.next(below: 8) {
         case 0: apply(.crash(sender, keep: nil))
         case 1: apply(.crash(transfer.to, keep: nil))

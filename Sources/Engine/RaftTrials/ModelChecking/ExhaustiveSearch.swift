@@ -36,7 +36,7 @@ struct ExhaustiveSearch: Sendable {
     /// - Parameter pinned: The nodes that must not be renamed.
     init(_ problem: SearchProblem, pinning pinned: NodeSet) {
         self.problem = problem
-        pathConditions = problem.condition.parts.filter(\.dependsOnPath)
+        pathConditions = problem.condition.parts.filter { $0.dependsOnPath }
         isReduced = pathConditions.isEmpty
         var world = problem.start
         start = SearchState(world, pinning: pinned)
@@ -57,7 +57,7 @@ struct ExhaustiveSearch: Sendable {
             for visit in job.visits { visits.add(visit) }
             if job.hasReached, let last = job.visits.last {
                 let passed = visits.path(to: Int(last.parent)).map { visits.all[$0] } + [last]
-                outcome = .found(passed.compactMap(\.choice))
+                outcome = .found(passed.compactMap { $0.choice })
                 return
             }
             pending = pending.dropFirst(size)

@@ -64,7 +64,9 @@ struct RandomSearch: Sendable {
             // An equally long path is accepted too, because it may be easier to shrink.
             guard walk.hasArrived, count <= candidate?.count ?? .max else { continue }
             if count != candidate?.count { idleRounds.candidate = 0 }
-            if count < best?.count ?? .max { (best, idleRounds.best) = (walk.steps.map(\.move), 0) }
+            if count < best?.count ?? .max {
+                (best, idleRounds.best) = (walk.steps.map { $0.move }, 0)
+            }
             candidate = walk.steps
         }
         // A shorter path may be too different to be reached by small edits.
@@ -81,7 +83,7 @@ struct RandomSearch: Sendable {
 
     private mutating func remember(_ seen: RandomWalk.Sighting, along steps: [RandomWalk.Step]) {
         var situation: Situation {
-            Situation(moves: steps.prefix(seen.length).map(\.move), cost: seen.cost)
+            Situation(moves: steps.prefix(seen.length).map { $0.move }, cost: seen.cost)
         }
         if let offset = offsets[seen.digest] {
             guard seen.cost < situations[seen.level][offset].cost else { return }

@@ -106,7 +106,9 @@ extension Simulation {
                     .links(.linkFaults(link, LinkFaults(loss: 0, duplicate: 0, corrupt: 0))), note)
             }
         }
-        while hasPhaseDue || nodes.contains(where: \.hasBusyWorker), stepWithoutDeliveries(note) {}
+        while hasPhaseDue || nodes.contains(where: { $0.hasBusyWorker }),
+            stepWithoutDeliveries(note)
+        {}
         return commands
     }
 

@@ -54,7 +54,7 @@ extension Condition {
             [item(field.node)] + ([.match, .next].contains(field.name) ? [.leader] : [])
         }
         return switch self {
-        case .not, .and, .or: parts.flatMap(\.references)
+        case .not, .and, .or: parts.flatMap { $0.references }
         case .leaderIs(_, let id): [.leader, .node(id)]
         case .role(let node, _, _), .number(let node, _, _, _), .alive(let node, _): [item(node)]
         case .peer(let node, _, _, let id): [item(node), .node(id)]

@@ -31,8 +31,8 @@ enum ActionKind: Hashable, Sendable {
 
     func actions(in world: Simulation, _ random: inout Random) -> [Schedule.Action] {
         let all = NodeSet(first: world.nodes.count)
-        let down = NodeSet(world.nodes.lazy.filter { !$0.isUp }.map(\.id))
-        let leaders = NodeSet(world.nodes.lazy.filter(\.isLiveLeader).map(\.id))
+        let down = NodeSet(world.nodes.lazy.filter { !$0.isUp }.map { $0.id })
+        let leaders = NodeSet(world.nodes.lazy.filter { $0.isLiveLeader }.map { $0.id })
         func one(of nodes: NodeSet) -> NodeID { random.pick(Array(nodes.isEmpty ? all : nodes)) }
         let (any, leader) = (one(of: all), one(of: leaders))
         let other = one(of: all.subtracting(leaders).subtracting(down))
@@ -154,7 +154,7 @@ extension Simulation {
                 writes.append((ahead.now, node.id, node.peer.ready.snapshot != nil))
             }
         }
-        if writes.contains(where: \.isSnapshot) { writes.removeAll { !$0.isSnapshot } }
+        if writes.contains(where: { $0.isSnapshot }) { writes.removeAll { !$0.isSnapshot } }
         guard !writes.isEmpty else { return [] }
         let (time, node, _) = random.pick(writes)
         return [

@@ -96,7 +96,7 @@ extension Simulation {
         case .compact: penalties += hasCutLink ? [.truncation] : [.truncation, .idleTruncation]
         case .request(_, let command):
             penalties.append(.client)
-            if !nodes.contains(where: \.isLiveLeader) { penalties.append(.strayRequest) }
+            if !nodes.contains(where: { $0.isLiveLeader }) { penalties.append(.strayRequest) }
             if command.operations.count > 1 { penalties.append(.batch) }
         case .crash: penalties.append(.crash)
         case .freeze: penalties.append(.standstill)

@@ -80,7 +80,7 @@ extension Schedule {
         case 0:
             if setup.nodeCount < 3 { growToThreeNodes() }
             setup.configuration = Configuration(voters: NodeSet(first: setup.nodeCount))
-        case 1: actions.removeAll(where: \.isRandom)
+        case 1: actions.removeAll { $0.isRandom }
         case 2: actions = actions.map { $0.isWait ? $0.varied(&random) ?? $0 : $0 }
         case 3: setup.seed = random.next() % 100
         case 4: setup.options.gcLimit = 2
@@ -158,8 +158,8 @@ extension Schedule {
 
     /// Rewrites that improve readability. Each is kept only if the schedule still fails.
     static let polishes: [@Sendable (Schedule) -> Schedule] = [
-        { $0.withNodesInOrder }, { $0.withPlainValues(keeping: \.isGetOrDelete) },
-        { $0.withPlainValues(keeping: \.isGet) }, { $0.withPlainValues { _ in false } },
+        { $0.withNodesInOrder }, { $0.withPlainValues(keeping: { $0.isGetOrDelete }) },
+        { $0.withPlainValues(keeping: { $0.isGet }) }, { $0.withPlainValues { _ in false } },
     ]
 
     /// This schedule with its nodes renumbered in order of appearance, those that campaign first.
@@ -244,9 +244,10 @@ extension Schedule.Action {
 extension Duration {
     /// A random variation of this duration, usually shorter and rounder.
     fileprivate func varied(_ random: inout Random) -> Duration {
-        let unit = random.pick([1_000, 5_000, 10_000])
+        let unit: Microseconds = random.pick([1_000, 5_000, 10_000])
         let percent = random.pick([100, 100, 50, 200, random.next(in: 1...99)])
-        let units = microseconds * percent / 100 / unit + random.next(in: -1...1)
+        let jitter: Int = random.next(in: -1...1)
+        let units: Int64 = microseconds * Int64(percent) / 100 / unit + Int64(jitter)
         return Duration(microseconds: Swift.max(1, units) * unit)
     }
 }

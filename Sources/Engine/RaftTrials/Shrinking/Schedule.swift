@@ -18,7 +18,7 @@ package struct Schedule: Sendable {
         case improvise(ActionKind, seed: UInt64)
     }
 
-    var bugs: [Bug] { actions.compactMap(\.bug) }
+    var bugs: [Bug] { actions.compactMap { $0.bug } }
 }
 
 extension Schedule {

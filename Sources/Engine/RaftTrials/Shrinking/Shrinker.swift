@@ -63,7 +63,7 @@ package struct Shrinker: Sendable {
             return search
         }
         rounds += 1
-        for case let candidate? in searches.map(\.best) where candidate.cost < best.cost {
+        for case let candidate? in searches.map({ $0.best }) where candidate.cost < best.cost {
             (best, improvedIn) = (candidate, rounds)
         }
     }

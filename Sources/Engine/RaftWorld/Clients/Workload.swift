@@ -42,9 +42,9 @@ extension Simulation {
             guard clientIndex < count, clients[clientIndex].state == .idle, let new else {
                 continue
             }
-            let period: Microseconds = 1_000_000 / new.rate
+            let period = Microseconds(1_000_000 / new.rate)
             clients[clientIndex].nextDue =
-                now + Duration(microseconds: period * clientIndex / count)
+                now + Duration(microseconds: period * Int64(clientIndex) / Int64(count))
             scheduleClient(clientIndex, at: clients[clientIndex].nextDue)
         }
         return nil
@@ -56,7 +56,7 @@ extension Simulation {
         guard let workload, clients[clientIndex].isWorking else { return }
         clients[clientIndex].nextDue =
             max(now, clients[clientIndex].nextDue)
-            + Duration(microseconds: 1_000_000 / workload.rate)
+            + Duration(microseconds: Microseconds(1_000_000 / workload.rate))
         guard !workload.isShort else {
             let command = KeyValueCommand([shortWork(workload, of: clientIndex)])
             return begin(command, at: clientIndex, into: &trace)

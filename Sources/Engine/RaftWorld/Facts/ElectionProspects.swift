@@ -78,7 +78,7 @@ extension Simulation {
         let electable = copies(of: entry).holders.filter { candidate in
             let last = states[candidate.arrayIndex].knownLog.last
             let supporters = NodeSet(
-                states.filter { last.isUpToDate(with: $0.knownLog.last) }.map(\.id))
+                states.filter { last.isUpToDate(with: $0.knownLog.last) }.map { $0.id })
             let quorum = quorum(of: candidate)
             return quorum.voters.contains(candidate) && quorum.isReached(by: supporters)
         }

@@ -58,7 +58,7 @@ extension Simulation {
 
     /// The nodes whose commitIndex has reached an index.
     package func nodesAware(ofCommitAt index: LogIndex) -> NodeSet {
-        NodeSet(states.filter { $0.commit ?? 0 >= index }.map(\.id))
+        NodeSet(states.filter { $0.commit ?? 0 >= index }.map { $0.id })
     }
 
     private func recordedFate(of entry: Position) -> EntryFate {

@@ -46,7 +46,7 @@ extension Simulation {
     /// The current leader's term or, without one, the highest term of any node; nil if unknown.
     package var currentTerm: Term? {
         if let term = currentLeader.flatMap({ state(of: $0).term }) { return term }
-        if isObserved { return states.compactMap(\.term).max() }
+        if isObserved { return states.compactMap { $0.term }.max() }
         // An export asks at every step, and a node's whole state costs much more than its term.
         return nodes.indices.map { hardState(of: $0).term }.max()
     }
@@ -66,7 +66,7 @@ extension Simulation {
     package func members(beyondTermOf id: NodeID) -> NodeSet {
         let own = state(of: id)
         let later = states.filter { $0.isUp && $0.term ?? 0 > own.term ?? .max }
-        return NodeSet(later.map(\.id)).intersection(own.configuration.members)
+        return NodeSet(later.map { $0.id }).intersection(own.configuration.members)
     }
 
     private func standing(ofLeaderIn term: Term?) -> Leader.Standing {

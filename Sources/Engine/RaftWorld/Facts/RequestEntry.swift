@@ -35,7 +35,7 @@ extension Simulation {
     /// The node that a forwarded request is on its way to; nil once it is appended or lost.
     package func destination(ofForwarded record: RequestRecord) -> NodeID? {
         let waiting: [Message] = nodes.flatMap { $0.isUp ? $0.peer.waitingMessages : [] }
-        return (network.flights.map(\.message) + waiting).first {
+        return (network.flights.map { $0.message } + waiting).first {
             $0.kind == .proposal && stages.unawaited.requestOfEvent[$0.cause] == record.number
         }?.to
     }

@@ -1,4 +1,5 @@
 import RaftCore
+import RaftStore
 
 /// The faults of one direction of a link. For a nil field, the world's option applies.
 public struct LinkFaults: Hashable, Sendable {
@@ -8,7 +9,7 @@ public struct LinkFaults: Hashable, Sendable {
     /// Parts per million.
     public var duplicate: Int?
     /// Bytes per virtual second; 0: no limit.
-    public var bandwidth: Int?
+    public var bandwidth: ByteCount?
     /// Parts per million that arrive damaged.
     public var corrupt: Int?
     /// Whether messages arrive in the order in which they left.
@@ -16,7 +17,7 @@ public struct LinkFaults: Hashable, Sendable {
 
     public init(
         latency: DurationRange? = nil, loss: Int? = nil, duplicate: Int? = nil,
-        bandwidth: Int? = nil, corrupt: Int? = nil, ordered: Bool? = nil
+        bandwidth: ByteCount? = nil, corrupt: Int? = nil, ordered: Bool? = nil
     ) {
         self.latency = latency
         self.loss = loss

@@ -123,7 +123,7 @@ extension Simulation {
     }
 
     /// The time to transmit `bytes` at `bandwidth` bytes a second; at least a microsecond.
-    static func span(_ bytes: Int, at bandwidth: Int) -> Duration {
+    static func span(_ bytes: Int, at bandwidth: ByteCount) -> Duration {
         Duration(microseconds: max(1, Microseconds(bytes) * 1_000_000 / bandwidth))
     }
 

@@ -21,12 +21,12 @@ extension Simulation {
     func tickLength(of server: Int) -> Microseconds {
         let tick = options.tick.microseconds
         let rate = nodes[server].clockRate
-        return rate == Node.trueClock ? tick : max(1, tick * Node.trueClock / rate)
+        return rate == Node.trueClock ? tick : max(1, tick * Int64(Node.trueClock) / Int64(rate))
     }
 
     /// How long `count` ticks take on a node's clock.
     public func span(ofTicks count: Int, at id: NodeID) -> Duration {
-        Duration(microseconds: count * tickLength(of: id.arrayIndex))
+        Duration(microseconds: Int64(count) * tickLength(of: id.arrayIndex))
     }
 }
 
@@ -55,7 +55,7 @@ extension Simulation {
         let counted = node.peer.raft.electionElapsed
         guard isTimed, node.isRunning, !node.peer.holdsTicks else { return counted }
         let since = max(0, now.microseconds - node.tickAnchor.microseconds)
-        return counted + Int(since / tickLength(of: node.id.arrayIndex))
+        return counted + Int(clamping: since / tickLength(of: node.id.arrayIndex))
     }
 
     /// A running node's election timer or, on a leader, its heartbeat timer. It is nil if the node
@@ -83,8 +83,9 @@ extension Simulation {
         if node.peer.holdsTicks { since %= tick }
         return TimerReading(
             kind: isHeartbeat ? .heartbeat : .election,
-            elapsed: Duration(microseconds: min(counted * tick + since, total * tick)),
-            total: Duration(microseconds: total * tick),
+            elapsed: Duration(
+                microseconds: min(Int64(counted) * tick + since, Int64(total) * tick)),
+            total: Duration(microseconds: Int64(total) * tick),
             isManual: !isHeartbeat && options.timeouts == .manual)
     }
 }

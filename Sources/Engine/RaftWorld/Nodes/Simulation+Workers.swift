@@ -55,7 +55,7 @@ extension Simulation {
         }
         let chunks = max(1, (nodes[server].peer.regionTaskSize + options.chunk - 1) / options.chunk)
         let write = draw(diskLatency(of: server)).microseconds
-        let end = now + Duration(microseconds: write * chunks)
+        let end = now + Duration(microseconds: write * Int64(chunks))
         nodes[server].workerEvents.region += 1
         nodes[server].regionTask = TaskSpan(
             start: now, end: end, event: nodes[server].regionTask.event)

@@ -137,7 +137,7 @@ struct WatchedLog: Sendable {
         for case .event(let event, _) in parts { note(event) }
         if case .action = parts.first { actionSteps.append(count + 1) }
         let time = VirtualTime(
-            microseconds: min(Microseconds(line.time), VirtualTime.end.microseconds))
+            microseconds: min(line.time, VirtualTime.end.microseconds))
         items.append(Item(time: max(items.last?.time ?? .start, time), line: line, parts: parts))
     }
 

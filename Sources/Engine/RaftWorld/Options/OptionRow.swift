@@ -1,4 +1,5 @@
 import RaftCore
+import RaftStore
 
 /// An accessor for one stored property of a value. Key paths would need the whole runtime library,
 /// which is not available when the engine runs in a web page.
@@ -80,7 +81,7 @@ public struct OptionRow: Sendable {
         range("latency", { $1(&$0.latency) }),
         share("loss", { $1(&$0.loss) }),
         share("duplicate", { $1(&$0.duplicate) }),
-        size("bandwidth", { $1(&$0.bandwidth) }, 0...Int(clamping: 1 << 40 as Int64)),
+        size("bandwidth", { $1(&$0.bandwidth) }, 0...(1 << 40)),
         share("corrupt", { $1(&$0.corrupt) }),
         flag("ordered", { $1(&$0.ordered) }),
         range("disk", { $1(&$0.disk) }),
@@ -103,7 +104,9 @@ public struct OptionRow: Sendable {
         number("inflight", { $1(&$0.raft.maxInflight) }, 1...1_000_000),
         number("gc-limit", { $1(&$0.gcLimit) }, 1...1_000_000),
         span("gc-tick", { $1(&$0.gcTick) }, .duration(low: .zero, high: .seconds(3_600))),
-        size("chunk", { $1(&$0.chunk) }, 1...(64 << 20)),
+        OptionRow(
+            "chunk", { $1(&$0.chunk) }, .size(1...(64 << 20)), wrap: { .size(ByteCount($0)) },
+            unwrap: { if case .size(let value) = $0 { Int(exactly: value) } else { nil } }),
         OptionRow(
             "machine", { $1(&$0.machine) }, .machine, mayChange: false,
             wrap: { .machine($0) },
@@ -169,8 +172,8 @@ extension OptionRow {
     }
 
     private static func size(
-        _ name: String, _ field: @escaping FieldAccessor<Options, Int>,
-        _ range: ClosedRange<Int>
+        _ name: String, _ field: @escaping FieldAccessor<Options, ByteCount>,
+        _ range: ClosedRange<ByteCount>
     ) -> OptionRow {
         OptionRow(
             name, field, .size(range), wrap: { .size($0) },

@@ -7,7 +7,7 @@ public enum OptionValue: Hashable, Sendable {
     case range(DurationRange)
     case number(Int)
     /// In bytes.
-    case size(Int)
+    case size(ByteCount)
     case machine(Machine)
     case keys(KeyRange)
     /// In parts per million.
@@ -55,7 +55,7 @@ package enum OptionKind: Sendable {
     case duration(low: Duration, high: Duration)
     case range
     case number(ClosedRange<Int>)
-    case size(ClosedRange<Int>)
+    case size(ClosedRange<ByteCount>)
     case machine
     case keys
     case share

@@ -25,7 +25,7 @@ public struct Options: Hashable, Sendable {
     /// For how many entries the session of an idle client is kept.
     public var remember = ClientSessions.lifetime
     /// Bytes per virtual second that a link carries; 0: no limit.
-    public var bandwidth = 0
+    public var bandwidth: ByteCount = 0
     /// Messages that arrive damaged, in parts per million: the receiver's checksum drops them.
     public var corrupt = 0
     /// Whether the messages of a link arrive in the order in which they left, as over TCP.

@@ -3,7 +3,7 @@ import RaftStore
 /// How numbers with a unit are read and written: exact, in whole base units, never rounded.
 package struct Quantity: Sendable {
     /// The integer type for all quantities; times need the widest range.
-    typealias Wide = Microseconds
+    package typealias Wide = Int64
 
     package struct Unit: Sendable {
         let suffix: String
@@ -43,7 +43,7 @@ package struct Quantity: Sendable {
         wideValue(of: text).flatMap { Int(exactly: $0) }
     }
 
-    func wideValue(of text: some StringProtocol) -> Wide? {
+    package func wideValue(of text: some StringProtocol) -> Wide? {
         var bytes = Array(text.utf8.prefix(Quantity.lengthLimit + 1))
         if bytes == [UInt8(ascii: "0")] { return 0 }
         // Go and people may write `500µs`, with the micro sign or the Greek letter mu.
@@ -58,7 +58,9 @@ package struct Quantity: Sendable {
         return Quantity.scaled(bytes[..<numberEnd], by: unit.scale)
     }
 
-    package func text(_ value: Microseconds) -> String {
+    package func text(_ value: Int) -> String { text(Wide(value)) }
+
+    package func text(_ value: Wide) -> String {
         let smallest = units[units.count - 1]
         if value == 0 { return "0\(units[0].suffix)" }
         for unit in units {

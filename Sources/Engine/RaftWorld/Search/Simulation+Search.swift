@@ -21,7 +21,8 @@ extension Simulation {
         guard pace == .auto, options.timeouts == .auto else { return false }
         for server in nodes.indices where nodes[server].isRunning {
             let passed = (time - nodes[server].tickAnchor).microseconds / tickLength(of: server)
-            if nodes[server].peer.raft.electionElapsed + Int(passed) >= options.raft.electionTicks,
+            if nodes[server].peer.raft.electionElapsed + Int(clamping: passed)
+                >= options.raft.electionTicks,
                 nodes[server].peer.raft.role != .leader, nodes[server].peer.raft.isPromotable
             {
                 return true

@@ -203,7 +203,7 @@ extension Simulation {
     /// voter has moved on to a later term.
     package func isGrantInFlight(from voter: NodeID, to candidate: Raft) -> Bool {
         let peer = nodes[voter.arrayIndex].peer
-        var messages = network.flights.map(\.message) + peer.writes.flatMap(\.answers)
+        var messages = network.flights.map { $0.message } + peer.writes.flatMap { $0.answers }
         if peer.phase != .idle { messages += peer.ready.messages + peer.raft.answers }
         for case .message(let queued) in nodes[candidate.id.arrayIndex].peer.queue {
             messages.append(queued)
@@ -225,13 +225,13 @@ extension Simulation {
             return $0.isUp && $0.peer.raft.term > leader.peer.raft.term
                 && !(electors.contains($0.id) && electors.contains(id))
         }
-        return leader.peer.raft.configuration.members.intersection(NodeSet(silent.map(\.id)))
+        return leader.peer.raft.configuration.members.intersection(NodeSet(silent.map { $0.id }))
     }
 
     /// A node that the live nodes would elect if its requests reached them all; nil if no node can
     /// win an election until more nodes are up.
     package var electable: NodeID? {
-        let up = nodes.filter(\.isUp)
+        let up = nodes.filter { $0.isUp }
         return up.first { candidate in
             let raft = candidate.peer.raft
             let last = raft.log.entries.last
@@ -240,7 +240,7 @@ extension Simulation {
                     && hears(candidate.id, at: $0.id)
             }
             return raft.configuration.electors.contains(raft.id)
-                && raft.quorum.isReached(by: NodeSet(supporters.map(\.id)))
+                && raft.quorum.isReached(by: NodeSet(supporters.map { $0.id }))
         }?.id
     }
 }

@@ -9,7 +9,7 @@ extension Simulation {
         into trace: inout [Event]
     ) -> InputRefusal? {
         guard change.steps.allSatisfy({ node($0.node) != nil }) else { return .noSuchNode }
-        let named = NodeSet(change.steps.map(\.node))
+        let named = NodeSet(change.steps.map { $0.node })
         guard named.count == change.steps.count || !setup.engine.rejectsRepeatedMember else {
             return .nodeTwice
         }

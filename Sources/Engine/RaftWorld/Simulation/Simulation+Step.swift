@@ -137,7 +137,7 @@ extension Simulation {
         let ticks = nodes[server].peer.raft.ticksUntilAction
         guard ticks < .max else { return nil }
         return nodes[server].tickAnchor
-            + Duration(microseconds: ticks * tickLength(of: server))
+            + Duration(microseconds: Int64(ticks) * tickLength(of: server))
     }
 
     mutating func scheduleTimer(of server: Int) {
@@ -165,13 +165,13 @@ extension Simulation {
             ? min(count, nodes[server].peer.roomForTicks) : count
         checker.ticked(kept, at: server)
         nodes[server].peer.tick(kept)
-        nodes[server].tickAnchor.microseconds += count * tick
+        nodes[server].tickAnchor.microseconds += Int64(count) * tick
     }
 
     private mutating func fireTimer(of server: Int, into trace: inout [Event]) {
         let count = nodes[server].peer.raft.ticksUntilAction
         nodes[server].timerScheduledAt = nil
-        nodes[server].tickAnchor.microseconds += count * tickLength(of: server)
+        nodes[server].tickAnchor.microseconds += Int64(count) * tickLength(of: server)
         recordTimer(of: server, after: count, into: &trace)
         let first = trace.endIndex
         let isLeading = nodes[server].peer.raft.role == .leader

@@ -78,7 +78,7 @@ public struct Duration: Hashable, Comparable, Sendable {
     }
 
     public static func * (span: Duration, factor: Int) -> Duration {
-        Duration(microseconds: span.microseconds * factor)
+        Duration(microseconds: span.microseconds * Microseconds(factor))
     }
 }
 

@@ -1,4 +1,5 @@
 import Localization
+import Narrators
 import RaftSim
 import TerminalUI
 import Visualizer
@@ -111,9 +112,9 @@ extension ExportCaption {
         guard let asked = page.question else { return sentences }
         let question: String = plain(asked.text)
         // The answer repeats the question, because it comes after the time to think.
-        let answer: String = catalog.quoting("page.answer", ["answer": plain(asked.answer)])
+        let answer: String = catalog.quoting("page.answer", "answer" => plain(asked.answer))
         return sentences + [
-            ExportCaption(.question, catalog.quoting("export.question", ["question": question])),
+            ExportCaption(.question, catalog.quoting("export.question", "question" => question)),
             ExportCaption(.answer, "\(question) \(answer)"),
         ]
     }

@@ -1,3 +1,4 @@
+import Localization
 import Narrators
 import RaftSim
 import TerminalUI
@@ -134,7 +135,7 @@ package struct ScreenAnimation: Sequence, IteratorProtocol {
             nextCommand =
                 burst == 0
                 ? command
-                : camera.model.l10n.say("export.burst", ["command": command, "count": burst])
+                : camera.model.l10n.say("export.burst", "command" => command, "count" => burst)
             if speed != .auto {
                 idle = 0
                 showCommand()
@@ -159,7 +160,7 @@ package struct ScreenAnimation: Sequence, IteratorProtocol {
             // The last frame has no motion to show that a dimmed caption is past.
             if let caption = screen.caption, caption.kind == .aside {
                 screen.caption = ExportCaption(
-                    .aside, camera.model.l10n.say("export.earlier", ["caption": caption.text]))
+                    .aside, camera.model.l10n.say("export.earlier", "caption" => caption.text))
             }
             isPlaying = false
             isDirty = true
@@ -245,8 +246,8 @@ package struct ScreenAnimation: Sequence, IteratorProtocol {
                 skippedFrames += 1
                 continue
             }
-            let part = (nextFrame - now).multipliedFullWidth(by: span)
-            let passed = real == 0 ? 0 : real.dividingFullWidth(part).quotient
+            let part = Int64(nextFrame - now).multipliedFullWidth(by: span)
+            let passed = real == 0 ? 0 : Int64(real).dividingFullWidth(part).quotient
             moment.time = start + Duration(microseconds: Swift.max(0, passed))
             isDirty = true
             draw(at: nextFrame)
@@ -364,7 +365,7 @@ package struct ScreenAnimation: Sequence, IteratorProtocol {
                 caption.readingTime + (caption.kind == .question ? ExportCaption.thinkingTime : 0))
         }
         for case .wait(let span) in page.lines.map(\.narration) {
-            pause(start + (span?.microseconds ?? ScreenAnimation.bareWaitHold) - now)
+            pause(start + (span.map { Int($0.microseconds) } ?? ScreenAnimation.bareWaitHold) - now)
         }
     }
 

@@ -1,3 +1,4 @@
+import Localization
 import Narrators
 import Visualizer
 
@@ -33,7 +34,7 @@ struct PageArticle {
 
     /// Adds a question. Its answer is visible until the page's JavaScript hides it.
     mutating func add(question: String, answer: String, stop: Int) {
-        let answer = l10n.catalog.quoting("page.answer", ["answer": answer])
+        let answer = l10n.catalog.quoting("page.answer", "answer" => answer)
         addMoment(stop) { text in
             text.element("details", ["open": ""]) { text in
                 text.element("summary", caption: question)

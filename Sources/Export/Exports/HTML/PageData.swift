@@ -1,4 +1,5 @@
 import Debugger
+import Localization
 import Narrators
 import RaftSim
 import Scenes
@@ -137,13 +138,13 @@ struct PageData {
         case .skip(let steps, let time):
             let seconds = l10n.time(.start + time)
             addTextStop(
-                .skip, l10n.say("export.skipped", ["steps": steps, "time": seconds]), item, world)
+                .skip, l10n.say("export.skipped", "steps" => steps, "time" => seconds), item, world)
         case .jump(let name):
             scenes.jump()
             stopOfJump.append(stops.count)
             branch = branches.firstIndex(of: name) ?? branches.count
             if branch == branches.count { branches.append(name) }
-            let text = l10n.say("export.fromStep", ["branch": name, "step": item.step])
+            let text = l10n.say("export.fromStep", "branch" => name, "step" => item.step)
             addTextStop(.jump, text, item, world)
         }
     }
@@ -245,7 +246,7 @@ struct PageData {
         addScene(world)
         article.add(
             heading: l10n.say(
-                "comparison.beside", ["one": sides.one.name, "other": sides.other.name]))
+                "comparison.beside", "one" => sides.one.name, "other" => sides.other.name))
         func add(_ sentences: [String], then figure: (inout SVGWriter) -> Void = { _ in }) {
             article.comparison = PageComparison(sides, l10n)
             let paragraph: String = l10n.typeset(sentences.joined(separator: " "))

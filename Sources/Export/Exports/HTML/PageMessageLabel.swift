@@ -1,3 +1,4 @@
+import Localization
 import Narrators
 import RaftSim
 
@@ -48,7 +49,7 @@ struct PageMessageLabeler: Localizing {
     private func reply(_ message: Message) -> PageMessageLabel {
         let reply = l10n.wording == .paper ? say("export.reply") : l10n.name(message.kind)
         return PageMessageLabel(
-            text: say(message.reject ? "export.no" : "export.yes", ["reply": reply]),
+            text: say(message.reject ? "export.no" : "export.yes", "reply" => reply),
             kind: message.reject ? .no : .yes)
     }
 

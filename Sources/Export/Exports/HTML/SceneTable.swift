@@ -1,3 +1,4 @@
+import Localization
 import Narrators
 import RaftSim
 import Scenes
@@ -87,7 +88,8 @@ struct SceneTable: Localizing {
         return messages.inFlight.filter { $0.flight.message.to == id }.map { message in
             let name: String = messages.packet(of: [message]).names[0]
             return say(
-                "page.messageTitle", ["name": name, "from": message.flight.message.from, "to": id])
+                "page.messageTitle", "name" => name, "from" => message.flight.message.from,
+                "to" => id)
         }.uniqued()
     }
 
@@ -104,7 +106,7 @@ struct SceneTable: Localizing {
             let command: String = log.command(at: index, l10n) ?? ""
             html.element(
                 "i", ["class": classes(ofEntryAt: index, of: node)],
-                words: say("page.cell", ["index": index, "term": term, "command": command]))
+                words: say("page.cell", "index" => index, "term" => term, "command" => command))
             if log.state(at: index) == .conflicting {
                 html.element("b", ["class": "clash"], words: "!")
             }

@@ -133,7 +133,7 @@ package struct Site {
             html.element("a", ["href": Site.indexName], words: catalog.say("site.index"))
             let following = entries.drop { $0.fileName != fileNames[number] }.dropFirst()
             guard let next = following.first else { return }
-            let label = catalog.say("site.next", ["title": next.title])
+            let label = catalog.say("site.next", "title" => next.title)
             html.element("a", ["href": next.fileName, "rel": "next"], words: label)
         }
         return html.text
@@ -148,7 +148,7 @@ package struct Site {
             rest = rest.dropFirst(section.count)
         }
         let heading: String = HTMLPage.heading(
-            title: catalog.say("site.indexTitle", ["title": title]), description: description)
+            title: catalog.say("site.indexTitle", "title" => title), description: description)
         let parts: [HTMLPage.Part] = [
             ("language", HTMLPage.language(of: catalog)), ("heading", heading),
             ("title", SVGWriter.escaped(title)), ("colors", colors),
@@ -175,7 +175,7 @@ package struct Site {
                 html.element("a", ["href": Site.playgroundName], words: label)
             }
             if let first = entries.first {
-                let label: String = catalog.say("site.start", ["title": first.title])
+                let label: String = catalog.say("site.start", "title" => first.title)
                 html.element("a", ["id": "start", "href": first.fileName], words: label)
             }
             addRepositoryLink(to: &html, in: catalog)

@@ -1,3 +1,4 @@
+import Localization
 import Narrators
 import Visualizer
 
@@ -6,7 +7,7 @@ extension Handout {
     static func title(_ l10n: Localizer) -> String { l10n.say("handout.title") }
 
     private func introduction(_ l10n: Localizer) -> String {
-        l10n.say("handout.start", ["line": "`\(start)`"])
+        l10n.say("handout.start", "line" => "`\(start)`")
     }
 
     private func columns(_ l10n: Localizer) -> [String] {

@@ -1,3 +1,4 @@
+import Localization
 import Narrators
 import RaftSim
 import TerminalUI
@@ -172,7 +173,7 @@ package struct MarkdownArticle {
         guard let question = page.question else { return }
         let summary: String = SVGWriter.escaped(l10n.say("page.showAnswer"))
         let answer: String = MarkdownText.html(
-            l10n.catalog.quoting("page.answer", ["answer": question.answer]))
+            l10n.catalog.quoting("page.answer", "answer" => question.answer))
         add("<details>\n<summary>\(summary)</summary>\n\n\(answer)\n\n</details>", on: own.last)
     }
 
@@ -197,7 +198,7 @@ package struct MarkdownArticle {
                 }
             }
             let description: String = l10n.say(
-                "export.ladderFigure", ["start": first.time, "end": last.time])
+                "export.ladderFigure", "start" => first.time, "end" => last.time)
             let keys: [String] = span.legs.compactMap(\.page).flatMap { captions[$0] ?? [] }.map(
                 \.key)
             let pages: [Page] = (keys.isEmpty ? [""] : keys).map {

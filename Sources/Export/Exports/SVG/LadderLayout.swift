@@ -1,3 +1,4 @@
+import Localization
 import Narrators
 import RaftSim
 import TerminalUI
@@ -118,7 +119,7 @@ struct LadderLayout {
             var sentence: String = viewModel.sentence
             if let run, run.rows.count > 1, run.fate != .received {
                 sentence = l10n.say(
-                    "export.lastOf", ["sentence": sentence, "count": run.rows.count])
+                    "export.lastOf", "sentence" => sentence, "count" => run.rows.count)
             }
             if let apply = rows.unmentionedApply(in: row, timeline.events) {
                 sentence = EventNarrator(l10n).sentence(apply) + "\n" + sentence
@@ -157,14 +158,14 @@ struct LadderLayout {
             timeline.arrivals[first].map { position(of: $0.departure) } ?? positions[first] - 1
         arrows[index].band = (min(start, arrows[index].start), positions[first])
         arrows[index].label = l10n.say(
-            run.fate == .lost ? "export.lostCount" : "export.chunkCount", ["count": run.rows.count])
+            run.fate == .lost ? "export.lostCount" : "export.chunkCount", "count" => run.rows.count)
     }
 
     /// What is written on the line across the diagram; nil if the item has none.
     private func name(of item: ScriptOutline.Item) -> String? {
         switch item.content {
         case .narration(let line): if case .mark(let mark) = line.narration { mark } else { nil }
-        case .jump(let branch): l10n.say("export.fromStep", ["branch": branch, "step": item.step])
+        case .jump(let branch): l10n.say("export.fromStep", "branch" => branch, "step" => item.step)
         case .page, .command, .skip: nil
         }
     }
@@ -208,7 +209,7 @@ struct LadderLayout {
             start = 0
         }
         let isRefusal: Bool = message?.isRefusal == true
-        let refusal: String = message?.label?.text ?? l10n.say("export.no", ["reply": arrow.label])
+        let refusal: String = message?.label?.text ?? l10n.say("export.no", "reply" => arrow.label)
         arrows.append(
             Arrow(
                 viewModel: arrow, start: start, end: end, label: message?.contents ?? arrow.label,

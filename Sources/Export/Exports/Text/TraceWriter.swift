@@ -356,7 +356,7 @@ extension TraceWriter {
     /// long it may lead without hearing from a majority.
     var limits: String {
         let options = world.options
-        let timeout = options.election * options.tick.microseconds / 1_000
+        let timeout = (options.tick * options.election).microseconds / 1_000
         return "\(time) CLUSTER unit=ms window=\(options.inflight) members=applied"
             + (options.checkquorum ? " quorum=\(3 * timeout)" : "")
     }

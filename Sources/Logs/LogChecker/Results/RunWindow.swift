@@ -61,7 +61,7 @@ package struct RunWindow: Sendable {
             return Line(
                 file: entry.file,
                 observed: ObservedLine(
-                    number: entry.location.line, time: time,
+                    number: entry.location.line, time: Int64(time),
                     text: event.map { text.line($0, command, from: entry.text) }
                         ?? TraceFormatter.note(entry.text),
                     meaning: event.map { .event($0, command: command) } ?? .note))

@@ -21,9 +21,9 @@ package struct ForecastFormatter: Localizing {
     /// `1.0 to 1.9 s`
     func durationText(from low: Double, to high: Double) -> String {
         if durationText(low) == durationText(high) || low >= 100 { return durationText(high) }
-        if high.isInfinite { return say("forecast.atLeast", ["time": durationText(low)]) }
+        if high.isInfinite { return say("forecast.atLeast", "time" => durationText(low)) }
         return say(
-            "forecast.range", ["low": low == 0 ? "0" : low.fixed(1), "high": durationText(high)])
+            "forecast.range", "low" => low == 0 ? "0" : low.fixed(1), "high" => durationText(high))
     }
 
     /// Wraps text without separating a number from its unit.
@@ -51,9 +51,9 @@ package struct ForecastFormatter: Localizing {
 
     func text(of change: TuningChange) -> String {
         switch change {
-        case .election(let span): say("forecast.election", ["time": exact(span)])
-        case .heartbeat(let span): say("forecast.heartbeat", ["time": exact(span)])
-        case .latency(let span): say("forecast.latency", ["time": exact(span)])
+        case .election(let span): say("forecast.election", "time" => exact(span))
+        case .heartbeat(let span): say("forecast.heartbeat", "time" => exact(span))
+        case .latency(let span): say("forecast.latency", "time" => exact(span))
         case .preVote(let isOn): say(isOn ? "forecast.preVoteOn" : "forecast.preVoteOff")
         case .checkQuorum(let isOn): say(isOn ? "forecast.checkOn" : "forecast.checkOff")
         case .voters(let count): say("forecast.voters", count: count)
@@ -73,8 +73,8 @@ package struct ForecastFormatter: Localizing {
         guard !assumed.isEmpty else { return known }
         let rest = text(of: names.filter(assumed.contains).map(tuning.setting))
         return known.isEmpty
-            ? say("forecast.allAssumed", ["assumed": rest])
-            : say("forecast.assumed", ["known": known, "assumed": rest])
+            ? say("forecast.allAssumed", "assumed" => rest)
+            : say("forecast.assumed", "known" => known, "assumed" => rest)
     }
 
     package func text(of mistake: TuningChange.ParseError) -> String {
@@ -82,21 +82,23 @@ package struct ForecastFormatter: Localizing {
         case .unknown(let word):
             let names = TuningChange.Name.allCases.map(\.rawValue)
             return SpellingSuggester.nearest(to: word, among: names).map {
-                say("forecast.wrong.nearly", ["word": word, "name": $0])
-            } ?? say("forecast.wrong.name", ["word": word, "names": names.joined(separator: ", ")])
+                say("forecast.wrong.nearly", "word" => word, "name" => $0)
+            }
+                ?? say(
+                    "forecast.wrong.name", "word" => word, "names" => names.joined(separator: ", "))
         case .badValue(let word, let name):
             let expected = say(.member(name.rawValue, of: "forecast.right"))
-            return say("forecast.wrong.value", ["word": word, "right": expected])
+            return say("forecast.wrong.value", "word" => word, "right" => expected)
         }
     }
 
     package func text(of conflict: ClusterTuning.Conflict) -> String {
         switch conflict {
         case .timeouts(let heartbeat, let election):
-            say("forecast.wrong.timeouts", ["heartbeat": heartbeat, "election": election])
+            say("forecast.wrong.timeouts", "heartbeat" => heartbeat, "election" => election)
         case .slowLinks(let latency, let election):
-            say("forecast.wrong.slowLinks", ["latency": latency, "election": election])
-        case .fewVoters(let needed): say("forecast.wrong.fewVoters", ["number": needed])
+            say("forecast.wrong.slowLinks", "latency" => latency, "election" => election)
+        case .fewVoters(let needed): say("forecast.wrong.fewVoters", "number" => needed)
         }
     }
 
@@ -131,7 +133,7 @@ package struct ForecastFormatter: Localizing {
         if let names = episode.logged?.names {
             let isOnce = episode.outages.count { $0.voter == 0 } == 1
             let leader = say(
-                isOnce ? "forecast.namedLeader" : "forecast.firstLeader", ["who": names[0]])
+                isOnce ? "forecast.namedLeader" : "forecast.firstLeader", "who" => names[0])
             return list(voters.map { $0 == 0 ? leader : names[$0] })
         }
         let followers = voters.count { $0 > 0 }
@@ -144,14 +146,14 @@ package struct ForecastFormatter: Localizing {
     func text(of kind: Outage.Kind, _ who: String, _ count: Int, for lengths: [Double]) -> String {
         let what =
             switch kind {
-            case .down: say("forecast.down", count: count, ["who": who])
-            case .frozen: say("forecast.frozen", count: count, ["who": who])
-            case .silent: say("forecast.silent", count: count, ["who": who])
-            case .cutOff: say("forecast.cutOff", count: count, ["who": who])
+            case .down: say("forecast.down", count: count, "who" => who)
+            case .frozen: say("forecast.frozen", count: count, "who" => who)
+            case .silent: say("forecast.silent", count: count, "who" => who)
+            case .cutOff: say("forecast.cutOff", count: count, "who" => who)
             }
         guard let low = lengths.min(), let high = lengths.max(), low.isFinite else { return what }
         let time = durationText(from: low, to: high)
-        return say("forecast.lasting", count: lengths.count, ["what": what, "time": time])
+        return say("forecast.lasting", count: lengths.count, "what" => what, "time" => time)
     }
 
     // MARK: Outcomes
@@ -164,10 +166,8 @@ package struct ForecastFormatter: Localizing {
         }
         return say(
             "forecast.typical",
-            [
-                "time": durationText(outcome.median), "low": shortest.fixed(1),
-                "high": longest.fixed(1),
-            ])
+            "time" => durationText(outcome.median), "low" => shortest.fixed(1),
+            "high" => longest.fixed(1))
     }
 
     /// `in 3/20 runs`, or `3 to 5 times` if a run lost several leaders.
@@ -177,8 +177,8 @@ package struct ForecastFormatter: Localizing {
         if most == 0 { return say("forecast.never") }
         if fewest == most { return say("forecast.eachRun", count: most) }
         return most == 1
-            ? say("forecast.inRuns", ["number": outcome.runsWithLoss, "runs": losses.count])
-            : say("forecast.timesRange", ["low": fewest, "high": most])
+            ? say("forecast.inRuns", "number" => outcome.runsWithLoss, "runs" => losses.count)
+            : say("forecast.timesRange", "low" => fewest, "high" => most)
     }
 }
 

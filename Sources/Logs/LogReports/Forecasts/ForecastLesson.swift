@@ -1,4 +1,5 @@
 import Forecasts
+import Localization
 import Narrators
 import RaftSim
 
@@ -15,7 +16,7 @@ package struct ForecastLesson: Localizing {
         self.episode = episode
         formatter = ForecastFormatter(l10n: l10n)
         let run = EpisodeRun(episode, seed: seed)
-        let title = say("forecast.lesson.title", ["what": formatter.text(of: episode)])
+        let title = say("forecast.lesson.title", "what" => formatter.text(of: episode))
         lines = [
             "\(Command.header)", "\(Narration.title(title))",
             "cluster \(ClusterPlan(run.world.setup))",
@@ -29,11 +30,11 @@ package struct ForecastLesson: Localizing {
         if run.world.now > now { lines.append("run \(run.world.now - now)") }
         let summary =
             run.withoutWrites.isFinite
-            ? say("forecast.lesson.end", ["time": formatter.durationText(run.withoutWrites)])
+            ? say("forecast.lesson.end", "time" => formatter.durationText(run.withoutWrites))
             : say("forecast.lesson.noEnd")
         let options = run.world.options
         let hint = say(
-            "forecast.lesson.branch", ["ticks": 2 * options.election, "tick": options.tick])
+            "forecast.lesson.branch", "ticks" => 2 * options.election, "tick" => options.tick)
         lines.append("\(Narration.say(summary + " " + hint))")
     }
 
@@ -45,16 +46,16 @@ package struct ForecastLesson: Localizing {
             caption(
                 say(
                     "forecast.lesson.ready",
-                    ["who": name(NodeID(1)), "settings": formatter.text(of: episode.tuning)]))
+                    "who" => name(NodeID(1)), "settings" => formatter.text(of: episode.tuning)))
         case .leaves(let outage):
             let seconds = outage.length?.seconds ?? .infinity
             caption(formatter.text(of: outage.kind, name(outage.node), 1, for: [seconds]) + ".")
-        case .returns(let outage): caption(say("forecast.lesson.back", ["who": name(outage.node)]))
+        case .returns(let outage): caption(say("forecast.lesson.back", "who" => name(outage.node)))
         case .leads(let node, let term):
-            caption(say("forecast.lesson.leads", ["who": name(node), "term": term]))
-        case .stepsDown(let node): caption(say("forecast.lesson.stepsDown", ["who": name(node)]))
+            caption(say("forecast.lesson.leads", "who" => name(node), "term" => term))
+        case .stepsDown(let node): caption(say("forecast.lesson.stepsDown", "who" => name(node)))
         case .skipped(let span):
-            caption(say("forecast.lesson.skipped", ["time": formatter.durationText(span.seconds)]))
+            caption(say("forecast.lesson.skipped", "time" => formatter.durationText(span.seconds)))
         }
     }
 

@@ -1,5 +1,6 @@
 import Forecasts
 import Incidents
+import Localization
 import Narrators
 import RaftSim
 import TerminalUI
@@ -43,23 +44,23 @@ package struct ForecastReport: Localizing {
             if let reason = mismatch(of: episode, in: &forecast) {
                 let (time, what) = (clock(episode), formatter.text(of: episode))
                 omissions.append(
-                    say("forecast.unlike", ["clock": time, "what": what, "reason": reason]))
+                    say("forecast.unlike", "clock" => time, "what" => what, "reason" => reason))
             } else {
                 reproduced.append(episode)
             }
         }
         if reproduced.isEmpty, let tuning = model.episodes.first?.tuning {
             omissions.append(
-                say("forecast.correct", ["settings": formatter.text(of: tuning, assumed: assumed)]))
+                say("forecast.correct", "settings" => formatter.text(of: tuning, assumed: assumed)))
             similarCommand = model.episodes[0].similarCommand
         }
         if !model.unexplained.isEmpty {
             let clocks = model.unexplained.sorted().map { narrator.timeOfDay($0, tenths: false) }
-            omissions.append(say("forecast.unexplained", ["clock": list(clocks)]))
+            omissions.append(say("forecast.unexplained", "clock" => list(clocks)))
         }
         if !model.undated.isEmpty {
             let clocks = model.undated.sorted().map { narrator.timeOfDay($0, tenths: false) }
-            omissions.append(say("forecast.undated", ["clock": list(clocks)]))
+            omissions.append(say("forecast.undated", "clock" => list(clocks)))
         }
         if model.leftOut > 0 {
             omissions.append(say("forecast.leftOut", count: model.leftOut))
@@ -89,13 +90,12 @@ package struct ForecastReport: Localizing {
         let observed = logged.withoutWrites
         return say(
             "forecast.differs",
-            [
-                "losses": formatter.leadersLost(in: outcome),
-                "time": formatter.durationText(from: outcome.shortest, to: outcome.longest),
-                "realLosses": say("forecast.times", count: logged.losses),
-                "realTime": formatter.durationText(
-                    from: observed.lowerBound, to: observed.upperBound),
-            ])
+            "losses" => formatter.leadersLost(in: outcome),
+            "time" => formatter.durationText(from: outcome.shortest, to: outcome.longest),
+            "realLosses" => say("forecast.times", count: logged.losses),
+            "realTime"
+                => formatter.durationText(
+                    from: observed.lowerBound, to: observed.upperBound))
     }
 
     /// A typical run of the first episode in the first row.
@@ -115,7 +115,7 @@ package struct ForecastReport: Localizing {
         var paragraphs: [[StyledLine]] = []
         if let table {
             let settings = formatter.text(of: table.forecast.tuning, assumed: assumed)
-            let runs = say("forecast.simulated", count: table.forecast.runs, ["settings": settings])
+            let runs = say("forecast.simulated", count: table.forecast.runs, "settings" => settings)
             paragraphs.append(paragraph(runs + " " + say("forecast.legend")))
             for part in table.parts(width: width) {
                 paragraphs += [part.lines] + part.advice.map { paragraph($0) }

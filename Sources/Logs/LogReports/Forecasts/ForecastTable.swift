@@ -152,7 +152,7 @@ package struct ForecastTable: Localizing {
             !observed.overlaps(first.shortest - 0.2...first.longest + 0.2)
         else { return [] }
         let time = formatter.durationText(from: observed.lowerBound, to: observed.upperBound)
-        return [say("forecast.outside", ["time": time])]
+        return [say("forecast.outside", "time" => time)]
     }
 
     /// The logs may show an outcome that is rare in the simulation. PreVote costs nothing, so it
@@ -171,7 +171,7 @@ package struct ForecastTable: Localizing {
             forecast.rows[0].outcomes[index], formatter.text(of: forecast.episodes[index])
         )
         guard forecast.rows.count > 1 else { return [] }
-        guard first.longest > 0 else { return [say("forecast.advice.harmless", ["what": what])] }
+        guard first.longest > 0 else { return [say("forecast.advice.harmless", "what" => what)] }
         let helpful = forecast.rows.filter {
             preventsLeaderLoss($0, in: index) || $0.outcomes[index].writesSooner(than: first)
         }
@@ -185,7 +185,7 @@ package struct ForecastTable: Localizing {
                         && !row.outcomes[index].writesSooner(than: $0.outcomes[index])
             }
         }
-        guard !best.isEmpty else { return [say("forecast.advice.none", ["what": what])] }
+        guard !best.isEmpty else { return [say("forecast.advice.none", "what" => what)] }
         return best.sorted { $0.outcomes[index].median < $1.outcomes[index].median }.map { row in
             let flags = row.settings.compactMap(\.flag)
             let setting =
@@ -196,7 +196,7 @@ package struct ForecastTable: Localizing {
                 isStillLost
                     ? "forecast.advice.stillLost"
                     : isTrade ? "forecast.advice.trade" : "forecast.advice.helps",
-                ["what": what, "setting": setting])
+                "what" => what, "setting" => setting)
             let last = isTrade && !isStillLost ? [say("forecast.advice.onlyIf")] : []
             return ([lead] + effects(of: row, on: index) + last).joined(separator: " ")
         }
@@ -216,15 +216,15 @@ package struct ForecastTable: Localizing {
         if new.longest == 0 {
             effects.append(say("forecast.advice.goOn"))
         } else if new.writesSooner(than: old) {
-            effects.append(say("forecast.advice.sooner", ["new": after, "old": before]))
+            effects.append(say("forecast.advice.sooner", "new" => after, "old" => before))
         } else if new.median > old.median + 0.2 {
-            effects.append(say("forecast.advice.later", ["new": after, "old": before]))
+            effects.append(say("forecast.advice.later", "new" => after, "old" => before))
         } else {
-            effects.append(say("forecast.advice.still", ["new": after]))
+            effects.append(say("forecast.advice.still", "new" => after))
         }
         if row.crashOutcome.median > 1.2 * base.crashOutcome.median {
             let times = [row, base].map { formatter.durationText($0.crashOutcome.median) }
-            effects.append(say("forecast.advice.price", ["new": times[0], "old": times[1]]))
+            effects.append(say("forecast.advice.price", "new" => times[0], "old" => times[1]))
         }
         let tuning = forecast.episodes[index].tuning
         if tuning.with(row.settings).voters > tuning.with(base.settings).voters {

@@ -71,56 +71,57 @@ package struct IncidentNarrator: Localizing {
         guard let group = incident.group else { return answer }
         return say(
             incident.settings.system == .etcd ? "incident.cluster" : "incident.group",
-            ["group": group, "answer": answer])
+            "group" => group, "answer" => answer)
     }
 
     private var healthyAnswer: String {
         if let notableEvent {
             return say(
                 "incident.answer.but",
-                ["time": timeOfDay(notableEvent.time), "event": sentence(notableEvent)])
+                "time" => timeOfDay(notableEvent.time), "event" => sentence(notableEvent))
         }
         let elections = incident.events.filter { $0.kind == .leads }
         if incident.beginsWithElection, let first = elections.first {
             return say(
-                "incident.answer.elected", ["who": list(first.who), "time": timeOfDay(first.time)])
+                "incident.answer.elected", "who" => list(first.who), "time" => timeOfDay(first.time)
+            )
         }
         let leaders = Set(elections.flatMap(\.who))
         return leaders.isEmpty
             ? say("incident.answer.noElection")
-            : say("incident.answer.well", ["who": list(leaders.sorted())])
+            : say("incident.answer.well", "who" => list(leaders.sorted()))
     }
 
     private func headline(_ mark: Mark) -> String {
         let reason = reason(mark.cause)
         guard let gap = mark.gap else { return reason }
         if gap.occurrences > 1 {
-            return say("incident.answer.again", ["number": gap.occurrences, "reason": reason])
+            return say("incident.answer.again", "number" => gap.occurrences, "reason" => reason)
         }
         let time = timeOfDay(gap.lastWrite)
         if gap.end == nil {
             return say(
                 gap.isUpperBound ? "incident.answer.unseen" : "incident.answer.open",
-                ["time": time, "reason": reason])
+                "time" => time, "reason" => reason)
         }
         if !hasLength(gap) {
-            return say("incident.answer.change", ["time": time, "reason": reason])
+            return say("incident.answer.change", "time" => time, "reason" => reason)
         }
         return say(
             "incident.answer.gap",
-            ["seconds": length(of: gap, from: gap.lastWrite), "reason": reason])
+            "seconds" => length(of: gap, from: gap.lastWrite), "reason" => reason)
     }
 
     func sentence(_ gap: Incident.Gap) -> String {
         let reason = reason(gap.cause)
-        guard gap.end != nil else { return say("incident.openGap", ["reason": reason]) }
+        guard gap.end != nil else { return say("incident.openGap", "reason" => reason) }
         if !hasLength(gap) { return reason }
         let seconds = length(of: gap, from: gap.start)
         guard gap.start - gap.lastWrite > 0.1 else {
-            return say("incident.plainGap", ["seconds": seconds, "reason": reason])
+            return say("incident.plainGap", "seconds" => seconds, "reason" => reason)
         }
         let writes = length(of: gap, from: gap.lastWrite)
-        return say("incident.gap", ["seconds": seconds, "writes": writes, "reason": reason])
+        return say("incident.gap", "seconds" => seconds, "writes" => writes, "reason" => reason)
     }
 
     /// Whether the logs show how long the gap lasted.
@@ -149,11 +150,11 @@ package struct IncidentNarrator: Localizing {
         let time = durationText(seconds)
         // The leader may have been silent long before any log mentioned it.
         if gap.cause.kind == .unknown || gap.isLowerBound, !gap.isUpperBound {
-            return say("incident.atLeast", ["time": time])
+            return say("incident.atLeast", "time" => time)
         }
-        if gap.isUpperBound, seconds > 0.1 { return say("incident.upTo", ["time": time]) }
+        if gap.isUpperBound, seconds > 0.1 { return say("incident.upTo", "time" => time) }
         return gap.cause.isEstimated || gap.isCoarse
-            ? say("incident.about", ["time": time]) : time
+            ? say("incident.about", "time" => time) : time
     }
 
     // MARK: Events
@@ -218,7 +219,7 @@ package struct IncidentNarrator: Localizing {
                 MessageKey(stringLiteral: "incident.clue.\(clue.kind.rawValue)"), detailed)
             return LabeledRow(
                 label: clue.location.text,
-                text: text ?? say("incident.clue.said", ["who": clue.who]),
+                text: text ?? say("incident.clue.said", "who" => clue.who),
                 isLine: true)
         }
         let parts = (event.parts.isEmpty ? [event] : event.parts).filter { $0.text == nil }
@@ -231,7 +232,7 @@ package struct IncidentNarrator: Localizing {
         }
         let undated = parts.filter(hasUnknownTime).flatMap(\.who).sorted()
         if !undated.isEmpty {
-            let text = say("incident.undated", ["who": list(undated)])
+            let text = say("incident.undated", "who" => list(undated))
             reasons.append(LabeledRow(label: say("incident.notKnown"), text: text))
         }
         return reasons
@@ -242,14 +243,12 @@ package struct IncidentNarrator: Localizing {
         let seconds = durationText(event.seconds ?? incident.end - event.time)
         let text = say(
             phrase, count: event.who.count,
-            [
-                "who": list(event.who),
-                "other": event.other.isEmpty ? say("incident.others") : list(event.other),
-                "seconds": event.isEstimated ? say("incident.about", ["time": seconds]) : seconds,
-                "time": timeOfDay(event.time, tenths: false),
-                "number": event.count ?? 0, "term": event.term ?? 0,
-                "text": event.text ?? say("incident.withheld"),
-            ])
+            "who" => list(event.who),
+            "other" => event.other.isEmpty ? say("incident.others") : list(event.other),
+            "seconds" => event.isEstimated ? say("incident.about", "time" => seconds) : seconds,
+            "time" => timeOfDay(event.time, tenths: false),
+            "number" => event.count ?? 0, "term" => event.term ?? 0,
+            "text" => event.text ?? say("incident.withheld"))
         return text == phrase.key ? nil : text
     }
 
@@ -266,16 +265,16 @@ package struct IncidentNarrator: Localizing {
             (spansDays ? date(incident.end) + " " : "") + timeOfDay(incident.end, tenths: false)
         return say(
             "incident.size", count: incident.members.count,
-            ["system": system, "from": start, "to": end])
+            "system" => system, "from" => start, "to" => end)
     }
 
     package var total: String? {
         let seconds = incident.gaps.reduce(0) { $0 + $1.seconds(until: incident.end) }
         guard seconds > 0 else { return nil }
         if incident.gaps.contains(where: \.isUnbounded) {
-            return say("incident.unseenGaps", ["seconds": durationText(seconds)])
+            return say("incident.unseenGaps", "seconds" => durationText(seconds))
         }
-        return say("incident.gaps", count: incident.gaps.count, ["seconds": sum(seconds)])
+        return say("incident.gaps", count: incident.gaps.count, "seconds" => sum(seconds))
     }
 
     /// The total time without writes; nil if it equals the time without a leader.
@@ -284,19 +283,19 @@ package struct IncidentNarrator: Localizing {
             !incident.gaps.contains(where: \.isUnbounded)
         else { return nil }
         let seconds = incident.gaps.reduce(0) { $0 + $1.secondsWithoutWrites(until: incident.end) }
-        return say("incident.allWrites", ["seconds": sum(seconds)])
+        return say("incident.allWrites", "seconds" => sum(seconds))
     }
 
     private func sum(_ seconds: Double) -> String {
         let time = durationText(seconds)
         if incident.gaps.contains(where: \.isUpperBound) {
-            return say("incident.upTo", ["time": time])
+            return say("incident.upTo", "time" => time)
         }
         if incident.gaps.contains(where: \.isLowerBound) {
-            return say("incident.atLeast", ["time": time])
+            return say("incident.atLeast", "time" => time)
         }
         return incident.gaps.contains(where: \.cause.isEstimated)
-            ? say("incident.about", ["time": time]) : time
+            ? say("incident.about", "time" => time) : time
     }
 
     package func durationText(_ seconds: Double) -> String {

@@ -8,7 +8,9 @@ import RaftSim
 /// The full report on a real system's logs, as blocks that are rendered as text or a web page.
 package struct IncidentReport: Localizing {
     package enum Block {
-        case answer(String), heading(String), paragraph(String)
+        case answer(String)
+        case heading(String)
+        case paragraph(String)
         /// Labeled rows.
         case rows([IncidentNarrator.LabeledRow])
         case bands(IncidentNarrator)
@@ -87,8 +89,8 @@ package struct IncidentReport: Localizing {
             let (all, number) = (incidents.count, reported.count)
             let summary =
                 reported[0].hasProblems
-                ? say("incident.groups", ["all": all, "number": number, "names": names])
-                : say("incident.groupsAreWell", ["all": all])
+                ? say("incident.groups", "all" => all, "number" => number, "names" => names)
+                : say("incident.groupsAreWell", "all" => all)
             blocks.append(.paragraph(summary))
         }
         if !isWhole, reported.count > 3 {
@@ -103,7 +105,7 @@ package struct IncidentReport: Localizing {
         let location = (cause ?? narrator.incident.events.first { $0.kind == .leads })?.location
         var answer = narrator.answer(worst) + (location.map { " (\($0.text))." } ?? ".")
         if worst?.gap?.occurrences == 1, narrator.incident.gaps.count > 1 {
-            answer += " " + say("incident.longest", ["number": narrator.incident.gaps.count])
+            answer += " " + say("incident.longest", "number" => narrator.incident.gaps.count)
         }
         var blocks: [Block] = [.answer(answer)]
         if let cause {
@@ -113,13 +115,13 @@ package struct IncidentReport: Localizing {
         }
         for founding in narrator.incident.events where founding.kind == .refounded {
             blocks.append(
-                .paragraph(say("incident.lives", ["time": narrator.timeOfDay(founding.time)])))
+                .paragraph(say("incident.lives", "time" => narrator.timeOfDay(founding.time))))
         }
         for trouble in narrator.incident.problems.dropFirst(worst?.gap == nil ? 1 : 0)
         where worst?.gap == nil || trouble.kind != cause?.kind {
             let text = say(
                 "incident.also",
-                ["reason": narrator.reason(trouble), "place": trouble.location?.text ?? ""])
+                "reason" => narrator.reason(trouble), "place" => trouble.location?.text ?? "")
             blocks.append(.paragraph(text + " " + (narrator.advice(on: trouble)?.text ?? "")))
         }
         return blocks
@@ -159,7 +161,7 @@ package struct IncidentReport: Localizing {
         }
         let missing = incident.members.filter { !$0.hasLog }.map(\.name)
         if !missing.isEmpty {
-            let text = say("incident.missingLogs", count: missing.count, ["who": list(missing)])
+            let text = say("incident.missingLogs", count: missing.count, "who" => list(missing))
             blocks.append(.paragraph(text))
         }
         return blocks
@@ -171,7 +173,7 @@ package struct IncidentReport: Localizing {
         let rows = messages.map { entry, met in
             let title = say(
                 "incident.message", count: met.count,
-                ["title": entry.title, "place": met.location.text])
+                "title" => entry.title, "place" => met.location.text)
             return IncidentNarrator.LabeledRow(label: "-", text: "\(title): \(entry.meaning)")
         }
         return [
@@ -191,7 +193,7 @@ package struct IncidentReport: Localizing {
         if lostEntries == nil || mayBeElsewhere { blocks.append(checkerVerdict) }
         guard brokenGroups.count > 1 else { return blocks }
         let names = brokenGroups.prefix(isWhole ? .max : 50).joined(separator: ", ")
-        let text = say("incident.brokenGroups", ["number": brokenGroups.count, "names": names])
+        let text = say("incident.brokenGroups", "number" => brokenGroups.count, "names" => names)
         return blocks + [.paragraph(text)]
     }
 
@@ -199,8 +201,8 @@ package struct IncidentReport: Localizing {
     package var brokenPromise: String? {
         guard let lost = lostEntries else { return nil }
         let place = lost.location?.text ?? ""
-        let what = say("incident.promise", ["who": lost.who[0], "place": place])
-        return say("incident.broken", ["what": what])
+        let what = say("incident.promise", "who" => lost.who[0], "place" => place)
+        return say("incident.broken", "what" => what)
     }
 
     private var checkerVerdict: Block {
@@ -215,7 +217,7 @@ package struct IncidentReport: Localizing {
             return limitText + " " + say("explain.noneInRest")
         }
         var text = formatter(of: checked).outcome
-        if checked.verdict == .broken { text = say("incident.broken", ["what": text]) }
+        if checked.verdict == .broken { text = say("incident.broken", "what" => text) }
         if let limitText { text += " " + limitText }
         return text
     }

@@ -1,3 +1,4 @@
+import Localization
 import LogChecker
 import Narrators
 import RaftSim
@@ -37,7 +38,7 @@ package struct RunPresenter: Localizing {
         for (index, line) in window.lines.enumerated() {
             log.append(line.observed)
             for item in found where item.index == index {
-                log.append(self.line(reporting: item.finding, at: line.observed.time))
+                log.append(self.line(reporting: item.finding, at: Int(line.observed.time)))
                 // The first finding in `found` is the cause, so it gets the mark.
                 if item.finding == found.first?.finding { mark = log.count }
             }
@@ -77,7 +78,7 @@ package struct RunPresenter: Localizing {
         let keyword = finding.isDoubtful ? "DOUBT" : "BREACH"
         let traceName = server.map { window.traceNames[$0] } ?? "-"
         return ObservedLine(
-            number: finding.line, time: time,
+            number: finding.line, time: Int64(time),
             text: "\(keyword) \(traceName) \(breach.rule.name) \(breach.message)",
             meaning: .breach(breach))
     }
@@ -94,7 +95,7 @@ package struct RunPresenter: Localizing {
         if window.omitsStart || window.omitsEnd, let first = window.lines.first,
             let last = window.lines.last
         {
-            parts.append(say("explain.part", ["first": first.number, "last": last.number]))
+            parts.append(say("explain.part", "first" => first.number, "last" => last.number))
         }
         return parts
     }
@@ -105,7 +106,7 @@ package struct RunPresenter: Localizing {
         let names = zip(shortNames, window.servers).filter { $0 != $1 }
         if !names.isEmpty {
             let list = names.map { "\($0) = \($1)" }.joined(separator: ", ")
-            parts.append(say("explain.names", ["list": list]))
+            parts.append(say("explain.names", "list" => list))
         }
         return parts.isEmpty ? nil : parts.joined(separator: " ")
     }

@@ -28,7 +28,7 @@ package struct RunReportFormatter: Localizing {
             return report.hasFailed ? say("explain.failedOtherwise") : say("explain.noneBroken")
         }
         let rule = rule(of: cause)
-        return report.verdict == .suspicious ? say("explain.perhaps", ["rule": rule]) : rule
+        return report.verdict == .suspicious ? say("explain.perhaps", "rule" => rule) : rule
     }
 
     // MARK: Text
@@ -37,9 +37,9 @@ package struct RunReportFormatter: Localizing {
         var lines: [String] = []
         if let failure = report.failure {
             let run = report.name ?? say("explain.run")
-            lines.append(say("explain.failed", ["run": run, "reason": failure]))
+            lines.append(say("explain.failed", "run" => run, "reason" => failure))
         } else if report.hasFailed, let name = report.name {
-            lines.append(say("explain.failedSilently", ["run": name]))
+            lines.append(say("explain.failedSilently", "run" => name))
         } else if let name = report.name {
             lines.append(name)
         }
@@ -50,7 +50,7 @@ package struct RunReportFormatter: Localizing {
         }
         let verdict = say(
             report.verdict == .broken ? "explain.firstBroken" : "explain.firstSuspicious",
-            ["line": location(of: cause)])
+            "line" => location(of: cause))
         lines += [overview + " " + verdict, "", indented(narrator.sentence(cause))]
         if let text = cause.text { lines.append("  > " + text) }
         lines += [indented(rule(of: cause)), ""] + hints(on: cause).map { "  " + $0 }
@@ -62,7 +62,7 @@ package struct RunReportFormatter: Localizing {
         for finding in report.consequences.prefix(Self.listedConsequences) {
             let text = say(
                 "explain.inLine",
-                ["says": narrator.sentence(finding), "line": location(of: finding)])
+                "says" => narrator.sentence(finding), "line" => location(of: finding))
             lines.append(text.wrapped(columns: columns, indent: "    ", first: "  "))
         }
         let unlisted: Int = report.consequences.count - Self.listedConsequences
@@ -85,32 +85,33 @@ package struct RunReportFormatter: Localizing {
                     role == .leader
                         ? "explain.guess.leader"
                         : role == .follower ? "explain.guess.follower" : "explain.guess.candidate",
-                    ["server": server, "term": term])
+                    "server" => server, "term" => term)
             case .vote(let candidate, let term):
                 say(
                     "explain.guess.vote",
-                    ["server": server, "candidate": report.name(of: candidate), "term": term])
+                    "server" => server, "candidate" => report.name(of: candidate), "term" => term)
             case .logEnd(let index):
-                say("explain.guess.logEnd", ["server": server, "index": index])
+                say("explain.guess.logEnd", "server" => server, "index" => index)
             case .commit(let index):
-                say("explain.guess.commit", ["server": server, "index": index])
+                say("explain.guess.commit", "server" => server, "index" => index)
             case .applied(let index):
-                say("explain.guess.applied", ["server": server, "index": index])
-            case .term(let term): say("explain.guess.term", ["server": server, "term": term])
+                say("explain.guess.applied", "server" => server, "index" => index)
+            case .term(let term): say("explain.guess.term", "server" => server, "term" => term)
             }
         return say(
-            "explain.guess.reading", ["line": guess.line, "text": guess.text, "meaning": meaning])
+            "explain.guess.reading", "line" => guess.line, "text" => guess.text,
+            "meaning" => meaning)
     }
 
     /// The line number of a finding, with its file name if there are several files.
     private func location(of finding: LogFinding) -> String {
         guard let origin = report.origins[finding.line] else { return "\(finding.line)" }
-        return say("explain.lineOf", ["line": origin.line, "file": origin.file])
+        return say("explain.lineOf", "line" => origin.line, "file" => origin.file)
     }
 
     private func hints(on cause: LogFinding) -> [String] {
         let rule = cause.violation.rule
-        let story = rule.bugWithStory.map { [say("explain.story", ["bug": $0.name])] }
+        let story = rule.bugWithStory.map { [say("explain.story", "bug" => $0.name)] }
         return RuleFormatter(l10n).hints(on: rule) + (story ?? [])
     }
 
@@ -148,9 +149,9 @@ package struct RunReportFormatter: Localizing {
         guard let gap = report.gap else { return nil }
         let line = report.origins[gap.line]?.line ?? gap.line
         if let count = gap.count {
-            return say("explain.gap.missing", count: count, ["line": line])
+            return say("explain.gap.missing", count: count, "line" => line)
         }
-        return say(.member(gap.kind.rawValue, of: "explain.gap"), ["line": line])
+        return say(.member(gap.kind.rawValue, of: "explain.gap"), "line" => line)
     }
 
     /// Suggests what an unknown field in a logged state may be a typo for. People add their own
@@ -164,7 +165,7 @@ package struct RunReportFormatter: Localizing {
             return nil
         }
         return say(
-            "explain.strangePart", ["line": part.line, "part": part.name, "right": expected])
+            "explain.strangePart", "line" => part.line, "part" => part.name, "right" => expected)
     }
 
     // MARK: JSON

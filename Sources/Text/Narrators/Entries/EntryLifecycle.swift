@@ -90,7 +90,7 @@ package struct EntryLifecycle: Sendable {
         let leader = world.currentLeader.map { states[$0.arrayIndex] }
         let committed = world.committedEntry(at: index).map { world.copies(of: $0).holders } ?? []
         let preferred =
-            [own] + [leader].compactMap(\.self) + states.filter { committed.contains($0.id) }
+            [own] + [leader].compactMap { $0 } + states.filter { committed.contains($0.id) }
         let source = (preferred + states).first {
             $0.knownLog.firstIndex <= index && index <= $0.knownLog.lastIndex
         }

@@ -12,7 +12,7 @@ package struct ParseErrorFormatter: Localizing {
     package func message(_ error: ParseError) -> String {
         let message = messageWithoutLocation(error)
         if error.file.isEmpty, error.line == 0 {
-            return say("parse.atColumn", ["column": error.column, "message": message])
+            return say("parse.atColumn", "column" => error.column, "message" => message)
         }
         let file = error.file.isEmpty ? "" : "\(error.file):"
         let line = error.line == 0 ? "" : "\(error.line):"
@@ -28,22 +28,22 @@ package struct ParseErrorFormatter: Localizing {
     func messageWithoutLocation(_ error: ParseError) -> String {
         var text = problem(error.problem)
         if !error.word.isEmpty {
-            text = say("parse.aboutWord", ["word": error.quotedWord, "problem": text])
+            text = say("parse.aboutWord", "word" => error.quotedWord, "problem" => text)
         }
         if let expected = error.expected {
-            text += say("parse.butExpected", ["expected": self.expected(expected)])
+            text += say("parse.butExpected", "expected" => self.expected(expected))
         }
         if error.problem == .isNo(.node), let number = Int(error.word),
             (1...Int(NodeID.max.rawValue)).contains(number)
         {
-            return text + say("parse.nearest", ["name": "n\(number)"])
+            return text + say("parse.nearest", "name" => "n\(number)")
         }
         return text + didYouMean(error.word, among: error.legalWords)
     }
 
     /// The "did you mean" suffix of an error; empty if none of `names` is a likely match.
     func didYouMean(_ word: String, among names: [String]) -> String {
-        Self.suggestion(by: word, among: names).map { say("parse.nearest", ["name": $0]) } ?? ""
+        Self.suggestion(by: word, among: names).map { say("parse.nearest", "name" => $0) } ?? ""
     }
 
     /// The name that was probably meant by `word`, which may be a synonym or a typo.
@@ -71,15 +71,15 @@ package struct ParseErrorFormatter: Localizing {
     /// The problem, worded as the rest of a sentence that begins with the offending word.
     private func problem(_ problem: ParseError.Problem) -> String {
         switch problem {
-        case .lineTooLong(let bytes): say("parse.lineTooLong", ["bytes": bytes])
-        case .notUTF8(let byte): say("parse.notUTF8", ["byte": byte.hexadecimal.uppercased()])
+        case .lineTooLong(let bytes): say("parse.lineTooLong", "bytes" => bytes)
+        case .notUTF8(let byte): say("parse.notUTF8", "byte" => byte.hexadecimal.uppercased())
         case .textNotUTF8: say("parse.textNotUTF8")
         case .hidden(let scalar):
             say(
                 "parse.hidden",
-                ["character": "U+" + scalar.value.zeroPadded(to: 4, radix: 16, uppercase: true)])
+                "character" => "U+" + scalar.value.zeroPadded(to: 4, radix: 16, uppercase: true))
         case .control: say("parse.control")
-        case .lookalike(let plain): say("parse.lookalike", ["plain": plain])
+        case .lookalike(let plain): say("parse.lookalike", "plain" => plain)
         case .quoteInWord: say("parse.quoteInWord")
         case .quoteNeverClosed: say("parse.quoteNeverClosed")
         case .textBehindQuote: say("parse.textBehindQuote")
@@ -102,15 +102,15 @@ package struct ParseErrorFormatter: Localizing {
         case .isFixed: say("parse.isFixed")
         case .newerEngine: say("parse.newerEngine")
         case .conflict(let conflict):
-            say("parse.conflict", ["reason": ErrorFormatter(l10n).message(conflict)])
+            say("parse.conflict", "reason" => ErrorFormatter(l10n).message(conflict))
         case .rawFromClient: say("parse.rawFromClient")
         case .nodeMissing: say("parse.nodeMissing")
         case .nodeCountMissing: say("parse.nodeCountMissing")
         case .bothEnds: say("parse.bothEnds")
         case .backwards: say("parse.backwards")
         case .notKnownYet: say("parse.notKnownYet")
-        case .namesStranger(let node): say("parse.namesStranger", ["node": node])
-        case .namesAgain(let node): say("parse.namesAgain", ["node": node])
+        case .namesStranger(let node): say("parse.namesStranger", "node" => node)
+        case .namesAgain(let node): say("parse.namesAgain", "node" => node)
         case .leavesNoVoter: say("parse.leavesNoVoter")
         case .versionMissing: say("parse.versionMissing")
         case .notScript: say("parse.notScript")
@@ -130,28 +130,28 @@ package struct ParseErrorFormatter: Localizing {
         case .number(let counted, let range):
             say(
                 .member(counted.rawValue, of: "parse.number"),
-                ["low": range.lowerBound, "high": range.upperBound])
+                "low" => range.lowerBound, "high" => range.upperBound)
         case .oneOf(let words):
             words.count == 1
-                ? words[0] : say("parse.oneOf", ["words": words.joined(separator: ", ")])
+                ? words[0] : say("parse.oneOf", "words" => words.joined(separator: ", "))
         case .either(let words): either(words)
         case .written(let text): text
-        case .duration(let from, let to): say("parse.duration", ["from": from, "to": to])
+        case .duration(let from, let to): say("parse.duration", "from" => from, "to" => to)
         case .size(let range):
-            say("parse.size", ["from": bytes(range.lowerBound), "to": bytes(range.upperBound)])
+            say("parse.size", "from" => bytes(range.lowerBound), "to" => bytes(range.upperBound))
         case .escape(let scalar):
             say(
                 "parse.escape",
-                ["escape": "\\u{" + String(scalar.value, radix: 16, uppercase: true) + "}"])
+                "escape" => "\\u{" + String(scalar.value, radix: 16, uppercase: true) + "}")
         case .escapedByte(let byte):
-            say("parse.escapedByte", ["escape": "\\x" + byte.hexadecimal.uppercased()])
-        case .levels(let count): say("parse.levels", ["count": count])
-        case .commands(let count): say("parse.commands", ["count": count])
+            say("parse.escapedByte", "escape" => "\\x" + byte.hexadecimal.uppercased())
+        case .levels(let count): say("parse.levels", "count" => count)
+        case .commands(let count): say("parse.commands", "count" => count)
         case .filler(let limit, let nodes):
-            say("parse.filler", ["limit": bytes(limit), "nodes": nodes])
-        case .nodesUpTo(let node): say("parse.nodesUpTo", ["node": node])
-        case .version(let number): say("parse.version", ["number": number])
-        case .firstLine(let version): say("parse.firstLine", ["number": version])
+            say("parse.filler", "limit" => bytes(ByteCount(limit)), "nodes" => nodes)
+        case .nodesUpTo(let node): say("parse.nodesUpTo", "node" => node)
+        case .version(let number): say("parse.version", "number" => number)
+        case .firstLine(let version): say("parse.firstLine", "number" => version)
         }
     }
 
@@ -159,9 +159,9 @@ package struct ParseErrorFormatter: Localizing {
     private func either(_ words: [String]) -> String {
         guard words.count > 1, let last = words.last else { return words.first ?? "" }
         let others = words.dropLast().joined(separator: ", ")
-        return say("parse.either", ["others": others, "last": last])
+        return say("parse.either", "others" => others, "last" => last)
     }
 
     /// A size as a script spells it.
-    private func bytes(_ count: Int) -> String { OptionValue.size(count).description }
+    private func bytes(_ count: ByteCount) -> String { OptionValue.size(count).description }
 }

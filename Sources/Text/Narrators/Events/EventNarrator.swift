@@ -28,39 +28,39 @@ package struct EventNarrator: Localizing {
     /// Describes a lost vote or command, or a vote that arrives twice; nil for any other event.
     private func mishap(_ event: Event) -> String? {
         if event.isRepeat, let voter = event.voteCount?.voter {
-            return say("event.voteRepeated", ["node": event.node, "voter": voter])
+            return say("event.voteRepeated", "node" => event.node, "voter" => voter)
         }
         guard let lost = event.lostMessage else { return nil }
         let (from, to, why) = (lost.from, lost.to, reason(for: lost.reason))
         if event.milestone == .forwardLost {
-            return say("event.forwardLost", ["from": from, "to": to, "reason": why])
+            return say("event.forwardLost", "from" => from, "to" => to, "reason" => why)
         }
         guard event.milestone == .voteLost else { return nil }
         return say(
             lost.kind == .voteResponse ? "event.voteLost" : "event.preVoteLost",
-            ["from": from, "to": to, "reason": why])
+            "from" => from, "to" => to, "reason" => why)
     }
 
     private func plainSentence(_ event: Event) -> String {
         if let mishap = mishap(event) { return mishap }
         if event.milestone == .installed, case .loop(.persisted) = event.kind {
-            return say("event.logReplaced", ["node": event.node])
+            return say("event.logReplaced", "node" => event.node)
         }
         if event.keepsTermAndVote, case .loop(.persisted(let entries, let last, _, _)) = event.kind
         {
             return entries > 0
                 ? persisted(event.node, entries, last, 0, .none)
-                : say("event.commitSaved", ["node": event.node])
+                : say("event.commitSaved", "node" => event.node)
         }
         if case .observed(.logCompacted(let index)) = event.kind,
             [.installed, .loaded].contains(event.milestone)
         {
-            return say("live.installs", ["node": event.node, "index": index])
+            return say("live.installs", "node" => event.node, "index" => index)
         }
         guard event.isAboutSnapshotReply else { return plainSentence(event.kind, at: event.node) }
         return sentence(
             event.kind.descriptor, at: event.node,
-            [("kind", MessageFormatter(l10n).name(.chunkReply))])
+            ["kind" => MessageFormatter(l10n).name(.chunkReply)])
     }
 
     private func naming(_ message: @autoclosure () -> LocalMessage?, in sentence: String) -> String
@@ -68,7 +68,7 @@ package struct EventNarrator: Localizing {
         guard l10n.wording == .tinykv, l10n.namesLocalMessages, let message = message() else {
             return sentence
         }
-        return say("event.localMessage", ["kind": message.rawValue, "sentence": sentence])
+        return say("event.localMessage", "kind" => message.rawValue, "sentence" => sentence)
     }
 
     private func plainSentence(_ kind: Event.Kind, at node: NodeID) -> String {
@@ -80,32 +80,34 @@ package struct EventNarrator: Localizing {
         case .order(.restarted(let term, node)):
             return say(
                 "event.restartedWithVote",
-                ["node": node, "term": term, "vote": l10n.name(node, by: node)])
+                "node" => node, "term" => term, "vote" => l10n.name(node, by: node))
         case .timer(.resendDue):
             return l10n.renaming(.vote, in: sentence(kind.descriptor, at: node))
         case .termLost(let term, let tally): return splitVote(tally, in: term)
         case .loop(.persisted(let entries, let last, let term, let vote)):
             return persisted(node, entries, last, term, vote)
         case .client(.answered(let request, .connectionLost)):
-            return say("client.connectionLost", ["node": node, "request": request])
+            return say("client.connectionLost", "node" => node, "request" => request)
         // The event doesn't have the value that a read returns, so a result can't be quoted.
         case .client(.answered(let request, .result(let entry))):
             return say(
-                "client.resultSent", ["node": node, "request": request, "index": entry.index])
+                "client.resultSent", "node" => node, "request" => request, "index" => entry.index)
         case .client(.clientAnswered(let client, let request, .result(let entry))):
             return say(
                 "client.resultReceived",
-                ["client": client, "request": request, "index": entry.index])
+                "client" => client, "request" => request, "index" => entry.index)
         case .client(.answered(let request, let answer)):
             let answer = CommandFormatter(l10n).answer(answer)
-            return say("client.answeredBy", ["node": node, "request": request, "answer": answer])
+            return say(
+                "client.answeredBy", "node" => node, "request" => request, "answer" => answer)
         case .client(.clientAnswered(let client, let request, let answer)):
             let answer = CommandFormatter(l10n).answer(answer)
-            return say("client.answered", ["client": client, "request": request, "answer": answer])
+            return say(
+                "client.answered", "client" => client, "request" => request, "answer" => answer)
         case .network(.sent(_, .snapshot, let to)):
-            return say("event.snapshotSent", ["node": node, "to": to])
+            return say("event.snapshotSent", "node" => node, "to" => to)
         case .order(.wentOn(let invariant)):
-            return say("event.wentOn", ["invariant": l10n.name(invariant)])
+            return say("event.wentOn", "invariant" => l10n.name(invariant))
         default: return sentence(kind.descriptor, at: node)
         }
     }
@@ -113,10 +115,10 @@ package struct EventNarrator: Localizing {
     /// The descriptor's message, filled in with its operands.
     /// - Parameter overrides: values that take the place of operands.
     func sentence(
-        _ descriptor: EventDescriptor, at node: NodeID, _ overrides: [MessageArguments.Element] = []
+        _ descriptor: EventDescriptor, at node: NodeID, _ overrides: [MessageArgument] = []
     ) -> String {
         let values =
-            overrides + [("node", node)] + values(of: descriptor.operands, count: descriptor.count)
+            overrides + ["node" => node] + values(of: descriptor.operands, count: descriptor.count)
         return say(
             MessageKey(stringLiteral: descriptor.messageKey ?? descriptor.name),
             count: descriptor.count, values)
@@ -124,14 +126,14 @@ package struct EventNarrator: Localizing {
 
     /// The operands as values for a sentence. An operand that is a reason has its own message,
     /// which may refer to the other operands.
-    func values(of operands: [EventOperand], count: Int?) -> [MessageArguments.Element] {
-        var values: [MessageArguments.Element] = operands.map { ($0.placeholder, text($0)) }
+    func values(of operands: [EventOperand], count: Int?) -> [MessageArgument] {
+        var values: [MessageArgument] = operands.map { $0.placeholder => text($0) }
         for (index, operand) in operands.enumerated() {
             guard case .one(_, let phrase) = operand.value else { continue }
             let key: MessageKey =
                 phrase == "loss.dropped"
                 ? l10n.source.phrases.dropped : MessageKey(stringLiteral: phrase)
-            values[index].value = say(key, count: count, values)
+            values[index] = operand.placeholder => say(key, count: count, values)
         }
         return values
     }
@@ -154,47 +156,47 @@ package struct EventNarrator: Localizing {
 
     /// Why a node cannot start from its disk.
     func reason(_ error: OpenError) -> String {
-        values(of: error.operands, count: nil)[0].value.description
+        values(of: error.operands, count: nil)[0].text
     }
 
     /// Describes a split vote: the term that nobody won, and the vote counts.
     private func splitVote(_ tally: VoteTally, in term: Term) -> String {
-        let votes = tally.results.map(\.votes)
+        let votes = tally.results.map { $0.votes }
         guard tally.isFinal else {
-            return say(tally.isSplit ? "event.termSplit" : "event.termStalled", ["term": term])
+            return say(tally.isSplit ? "event.termSplit" : "event.termStalled", "term" => term)
         }
         guard tally.isComplete, !tally.hasLostMajority else {
-            return say("playback.termLost", ["term": term])
+            return say("playback.termLost", "term" => term)
         }
         return tally.count > 1 && Set(votes).count == 1
-            ? say("event.termLostAlike", count: votes[0], ["term": term])
-            : say("event.termLost", count: votes.first ?? 0, ["term": term])
+            ? say("event.termLostAlike", count: votes[0], "term" => term)
+            : say("event.termLost", count: votes.first ?? 0, "term" => term)
     }
 
     private func persisted(
         _ node: NodeID, _ entries: Int, _ last: LogIndex, _ term: Term, _ vote: NodeID
     ) -> String {
         var parts: [String] = []
-        if entries > 0 { parts.append(say("event.writtenEntries", count: entries, ["last": last])) }
-        if term > 0 { parts.append(say("event.writtenTerm", ["term": term])) }
-        if vote != .none { parts.append(say("event.writtenVote", ["vote": vote])) }
+        if entries > 0 { parts.append(say("event.writtenEntries", count: entries, "last" => last)) }
+        if term > 0 { parts.append(say("event.writtenTerm", "term" => term)) }
+        if vote != .none { parts.append(say("event.writtenVote", "vote" => vote)) }
         // A snapshot was already reported, and an answer may be waiting only for earlier writes.
-        guard !parts.isEmpty else { return say("event.nothingWritten", ["node": node]) }
-        return say("event.persisted", ["node": node, "parts": l10n.series(parts)])
+        guard !parts.isEmpty else { return say("event.nothingWritten", "node" => node) }
+        return say("event.persisted", "node" => node, "parts" => l10n.series(parts))
     }
 
     /// Why a candidate's log is behind the voter's: the last term decides, then the length.
     func logComparison(of theirs: Position, at candidate: NodeID, with ours: Position) -> String {
         guard theirs != .zero else {
-            return say("fact.refused.logEmpty", ["candidate": candidate])
+            return say("fact.refused.logEmpty", "candidate" => candidate)
         }
         return theirs.term == ours.term
             ? say(
                 "fact.refused.logShorter",
-                ["candidate": candidate, "theirs": theirs.index, "ours": ours.index])
+                "candidate" => candidate, "theirs" => theirs.index, "ours" => ours.index)
             : say(
                 "fact.refused.logOlder",
-                ["candidate": candidate, "theirs": theirs.term, "ours": ours.term])
+                "candidate" => candidate, "theirs" => theirs.term, "ours" => ours.term)
     }
 
     /// A row's sentence, which describes its main event or is a summary of its commands or changed
@@ -215,21 +217,22 @@ package struct EventNarrator: Localizing {
         }
         if row.commandCount > 1, case .order(.proposed) = headline.kind {
             return say(
-                "event.commandsProposed", ["count": row.commandCount, "node": headline.node])
+                "event.commandsProposed", "count" => row.commandCount, "node" => headline.node)
         }
         if case .order(.diskFaultsChanged) = headline.kind,
             case .diskFaults(let node, let faults) = row.input
         {
             return faults.isFull.map {
-                say($0 ? "event.diskFills" : "event.diskHasRoom", ["node": node])
+                say($0 ? "event.diskFills" : "event.diskHasRoom", "node" => node)
             }
-                ?? say("event.diskSpeed", ["node": node])
+                ?? say("event.diskSpeed", "node" => node)
         }
         if case .order(.proposed) = headline.kind, case .propose(_, let payload, _) = row.input,
             let put = CommandFormatter(l10n).assignment(payload)
         {
             return say(
-                "event.putProposed", ["key": put.key, "value": put.value, "node": headline.node])
+                "event.putProposed", "key" => put.key, "value" => put.value, "node" => headline.node
+            )
         }
         let links = LinkRun(row, of: events)
         guard let links, links.directedCount > 1 else {
@@ -237,9 +240,9 @@ package struct EventNarrator: Localizing {
         }
         if let (one, other) = links.pair {
             return switch links.change {
-            case .cut: say("event.bothWaysCut", ["one": one, "other": other])
-            case .mended: say("event.bothWaysMended", ["one": one, "other": other])
-            case .faults: say("event.bothWaysChanged", ["one": one, "other": other])
+            case .cut: say("event.bothWaysCut", "one" => one, "other" => other)
+            case .mended: say("event.bothWaysMended", "one" => one, "other" => other)
+            case .faults: say("event.bothWaysChanged", "one" => one, "other" => other)
             }
         }
         return switch links.change {
@@ -253,9 +256,9 @@ package struct EventNarrator: Localizing {
     package func lostState(_ loss: CrashLoss) -> String {
         let parts = [
             loss.entries.map(l10n.entries),
-            loss.term.map { say("event.writtenTerm", ["term": $0]) },
-            loss.vote.map { say("event.writtenVote", ["vote": $0]) },
-        ].compactMap(\.self)
+            loss.term.map { say("event.writtenTerm", "term" => $0) },
+            loss.vote.map { say("event.writtenVote", "vote" => $0) },
+        ].compactMap { $0 }
         return l10n.series(parts)
     }
 

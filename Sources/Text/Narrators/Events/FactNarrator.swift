@@ -1,3 +1,4 @@
+import Localization
 import RaftSim
 
 /// Describes one node's decision in a sentence, with the values that it compared.
@@ -23,35 +24,31 @@ package struct FactNarrator: Localizing {
         case .follower(.appendRejected(let previous, let ours, _, let leader)):
             return rejection(of: previous, from: leader, ours: ours)
         case .follower(.appendAccepted(.zero, _, 0, let leader, true)):
-            return say("fact.emptyFromStart", ["node": node, "leader": leader])
+            return say("fact.emptyFromStart", "node" => node, "leader" => leader)
         case .follower(.conflictTruncated(let leader, let from, let through, let newTerm)):
             return say(
                 "fact.conflictDeleted", count: through - from.index + 1,
-                [
-                    "node": node, "entries": l10n.entries(from.index, through), "term": from.term,
-                    "leader": leader, "newTerm": newTerm,
-                ])
+                "node" => node, "entries" => l10n.entries(from.index, through), "term" => from.term,
+                "leader" => leader, "newTerm" => newTerm)
         case .leader(.acknowledged(let peer, _, let to)):
             return peer == node
-                ? say("fact.acknowledgedItself", ["node": node, "to": to])
-                : say("fact.acknowledged", ["node": node, "peer": peer, "to": to])
+                ? say("fact.acknowledgedItself", "node" => node, "to" => to)
+                : say("fact.acknowledged", "node" => node, "peer" => peer, "to" => to)
         case .leader(.rejectionTaken(let peer, let rejected, .noHint, let next)):
             return say(
                 "fact.steppedBack",
-                ["node": node, "peer": peer, "rejected": rejected, "next": next])
+                "node" => node, "peer" => peer, "rejected" => rejected, "next" => next)
         case .leader(.rejectionTaken(let peer, let rejected, let hint, let next)):
             return say(
                 "fact.rejectionTaken",
-                [
-                    "node": node, "peer": peer, "rejected": rejected,
-                    "hint": conflictHint(at: hint),
-                    "next": next,
-                ])
+                "node" => node, "peer" => peer, "rejected" => rejected,
+                "hint" => conflictHint(at: hint),
+                "next" => next)
         case .leader(.progressChanged(let peer, .snapshot, _, _, let next, let reason)):
             return say(
                 reason == .snapshotFailed ? "fact.snapshotMissed" : "fact.snapshotOver",
-                ["node": node, "peer": peer, "next": next])
-        case .leadership(.leaderKept(node)): return say("members.leadsItself", ["node": node])
+                "node" => node, "peer" => peer, "next" => next)
+        case .leadership(.leaderKept(node)): return say("members.leadsItself", "node" => node)
         case .messageIgnored(let kind, let from, let term, let ownTerm, let reason)
         where reason != .staleLeaderTold:
             let why =
@@ -59,10 +56,10 @@ package struct FactNarrator: Localizing {
                 ? l10n.roleExcuse(kind, in: ownTerm)
                 : say(
                     .member("\(reason)", of: "fact.ignored"),
-                    ["node": node, "from": from, "term": term, "ownTerm": ownTerm])
+                    "node" => node, "from" => from, "term" => term, "ownTerm" => ownTerm)
             return say(
                 "fact.messageIgnored",
-                ["node": node, "from": from, "kind": l10n.name(kind), "why": why])
+                "node" => node, "from" => from, "kind" => l10n.name(kind), "why" => why)
         default: return EventNarrator(l10n).sentence(fact.descriptor, at: node)
         }
     }
@@ -74,13 +71,11 @@ package struct FactNarrator: Localizing {
             // The code may not report its matchIndex, and then only the copies are known.
             say(
                 "live.commitsStored",
-                [
-                    "node": node, "entries": l10n.entries(from + 1, to.index),
-                    "holders": l10n.names(holders),
-                ])
+                "node" => node, "entries" => l10n.entries(from + 1, to.index),
+                "holders" => l10n.names(holders))
         case .snapshot(.snapshotRestored(_, let snapshot, _)):
             // The code may have saved the snapshot in the same step.
-            say("live.installs", ["node": node, "index": snapshot.index])
+            say("live.installs", "node" => node, "index" => snapshot.index)
         default: nil
         }
     }
@@ -91,38 +86,34 @@ package struct FactNarrator: Localizing {
         let differs = ours.term > 0 && ours.term != previous.term
         // Only a bug makes a node reject an entry that it has.
         guard isMissing || differs else {
-            return say("fact.appendRejectedAnyway", ["node": node, "leader": leader])
+            return say("fact.appendRejectedAnyway", "node" => node, "leader" => leader)
         }
         let (entry, own) = (l10n.entry(previous), mismatch(ours, at: previous.index))
         if isMissing {
             return say(
                 "fact.appendRejectedPlain",
-                [
-                    "node": node, "leader": leader, "previous": entry, "own": own,
-                    "index": previous.index,
-                ])
+                "node" => node, "leader" => leader, "previous" => entry, "own" => own,
+                "index" => previous.index)
         }
         return say(
             "fact.appendRejectedForTerm",
-            [
-                "node": node, "leader": leader, "previous": entry, "own": own,
-                "index": previous.index, "term": ours.term,
-            ])
+            "node" => node, "leader" => leader, "previous" => entry, "own" => own,
+            "index" => previous.index, "term" => ours.term)
     }
 
     /// What a follower has instead of the entry at prevLogIndex.
     private func mismatch(_ ours: Position, at index: LogIndex) -> String {
         if ours == .zero { return say("breach.logIsEmpty") }
         return ours.term == 0
-            ? say("fact.log.short", ["index": ours.index])
-            : say("fact.log.differs", ["term": ours.term, "index": index])
+            ? say("fact.log.short", "index" => ours.index)
+            : say("fact.log.differs", "term" => ours.term, "index" => index)
     }
 
     /// The hint at where two logs may agree; it has no term if that entry is compacted.
     private func conflictHint(at hint: Position) -> String {
         hint.term == 0 && hint.index > 0
-            ? say("fact.hintCompacted", ["index": hint.index])
-            : say("fact.hint", ["place": l10n.entry(hint)])
+            ? say("fact.hintCompacted", "index" => hint.index)
+            : say("fact.hint", "place" => l10n.entry(hint))
     }
 
     /// - Returns: nil if the descriptor's message is enough.
@@ -130,7 +121,7 @@ package struct FactNarrator: Localizing {
         switch fact {
         case .roleChanged(let change): return roleChange(change)
         case .campaignRefused(let reason):
-            return say(.member(String(describing: reason), of: "fact.campaign"), ["node": node])
+            return say(.member(reason.description, of: "fact.campaign"), "node" => node)
         case .voteGranted, .voteRefused: return fact.voteAnswer.map(sentence)
         case .voteCounted: return fact.voteCount.map(sentence)
         case .voteIgnored, .timerReset, .quorumChecked, .earlierRequestRejected: return nil
@@ -148,10 +139,10 @@ package struct FactNarrator: Localizing {
             ? EventNarrator(l10n).logComparison(of: theirs, at: candidate, with: ours)
             : say(
                 .member("\(reason)", of: "fact.refused"),
-                ["votedFor": l10n.name(answer.rival, by: node)])
+                "votedFor" => l10n.name(answer.rival, by: node))
         return say(
             answer.isPreVote ? "fact.preVoteRefused" : "fact.voteRefused",
-            ["node": node, "candidate": candidate, "term": term, "why": why])
+            "node" => node, "candidate" => candidate, "term" => term, "why" => why)
     }
 
     private func sentence(_ count: VoteCount) -> String {
@@ -162,20 +153,16 @@ package struct FactNarrator: Localizing {
         guard count.refusals.isEmpty else {
             return say(
                 count.isPreVote ? "fact.preVotesForAndAgainst" : "fact.votesForAndAgainst",
-                [
-                    "node": node, "answer": answer, "voter": count.voter, "term": term,
-                    "count": votes, "refusals": count.refusals.count,
-                ])
+                "node" => node, "answer" => answer, "voter" => count.voter, "term" => term,
+                "count" => votes, "refusals" => count.refusals.count)
         }
         if count.voter == node, !count.isPreVote {
-            return say("fact.ownVoteCounted", count: votes, ["node": node, "term": term])
+            return say("fact.ownVoteCounted", count: votes, "node" => node, "term" => term)
         }
         return say(
             count.isPreVote ? "fact.preVoteCounted" : "fact.voteCounted", count: votes,
-            [
-                "node": node, "answer": answer, "voter": count.voter, "term": term,
-                "grants": l10n.names(count.grants, most: 9),
-            ])
+            "node" => node, "answer" => answer, "voter" => count.voter, "term" => term,
+            "grants" => l10n.names(count.grants, most: 9))
     }
 
     private func grant(
@@ -185,23 +172,21 @@ package struct FactNarrator: Localizing {
             let logs =
                 ours == .zero
                 ? say("fact.log.bothEmpty")
-                : say("fact.log.bothEnd", ["logTerm": ours.term, "last": ours.index])
+                : say("fact.log.bothEnd", "logTerm" => ours.term, "last" => ours.index)
             return say(
                 isPreVote ? "fact.preVoteGrantedAlike" : "fact.voteGrantedAlike",
-                ["node": node, "candidate": candidate, "term": term, "logs": logs])
+                "node" => node, "candidate" => candidate, "term" => term, "logs" => logs)
         }
         return say(
             isPreVote ? "fact.preVoteGranted" : "fact.voteGranted",
-            [
-                "node": node, "candidate": candidate, "term": term, "theirs": logEnd(theirs),
-                "ours": logEnd(ours),
-            ])
+            "node" => node, "candidate" => candidate, "term" => term, "theirs" => logEnd(theirs),
+            "ours" => logEnd(ours))
     }
 
     /// Where a log ends, in words.
     private func logEnd(_ position: Position) -> String {
         position == .zero
-            ? say("fact.log.empty") : say("fact.log.end", ["place": l10n.entry(position)])
+            ? say("fact.log.empty") : say("fact.log.end", "place" => l10n.entry(position))
     }
 
     private func roleChange(_ change: RoleChange) -> String {
@@ -221,10 +206,9 @@ package struct FactNarrator: Localizing {
             }
         return say(
             .member(name, of: "fact.role"),
-            [
-                "node": node, "role": l10n.name(change.to), "term": asked, "own": change.oldTerm,
-                "cause": change.cause, "leader": change.leader,
-            ])
+            "node" => node, "role" => l10n.name(change.to), "term" => asked,
+            "own" => change.oldTerm,
+            "cause" => change.cause, "leader" => change.leader)
     }
 }
 
@@ -232,11 +216,11 @@ extension Localizer {
     /// Why a node's role has no use for a message.
     func roleExcuse(_ kind: MessageKind, in term: Term) -> String {
         switch (kind, kind.awaitedAs) {
-        case (_, .candidate): say("fact.ignored.electionIsOver", ["term": term])
+        case (_, .candidate): say("fact.ignored.electionIsOver", "term" => term)
         case (_, .preCandidate): say("fact.ignored.asksNoMore")
-        case (_, .leader): say("fact.ignored.doesNotLead", ["term": term])
+        case (_, .leader): say("fact.ignored.doesNotLead", "term" => term)
         case (.timeoutNow, _), (.readIndexResponse, _): say("fact.ignored.isNoFollower")
-        default: say("fact.ignored.wrongRole", ["ownTerm": term])
+        default: say("fact.ignored.wrongRole", "ownTerm" => term)
         }
     }
 }

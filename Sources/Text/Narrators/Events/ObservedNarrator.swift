@@ -11,64 +11,65 @@ package struct ObservedNarrator: Localizing {
     func sentence(_ news: ObservedNews, at node: NodeID) -> String {
         switch news {
         case .became(let role, let term): return roleChange(role, in: term, at: node)
-        case .termRose(let term): return say("seen.termRose", ["node": node, "term": term])
+        case .termRose(let term): return say("seen.termRose", "node" => node, "term" => term)
         case .voted(let candidate, let term?):
             return Deed.vote(for: candidate, term).sentence(by: [node], l10n)
         case .voted(let candidate, nil):
-            return say("seen.votedSomeTerm", ["node": node, "candidate": candidate])
-        case .committed(let index): return say("seen.committed", ["node": node, "index": index])
+            return say("seen.votedSomeTerm", "node" => node, "candidate" => candidate)
+        case .committed(let index): return say("seen.committed", "node" => node, "index" => index)
         case .applied(let index, let command):
             return command.map {
-                say("seen.appliedCommand", ["node": node, "index": index, "command": $0])
-            } ?? say("seen.applied", ["node": node, "index": index])
+                say("seen.appliedCommand", "node" => node, "index" => index, "command" => $0)
+            } ?? say("seen.applied", "node" => node, "index" => index)
         case .tookCommand(let index, let command):
             return command.map {
-                say("seen.tookCommandNamed", ["node": node, "index": index, "command": $0])
-            } ?? say("seen.tookCommand", ["node": node, "index": index])
-        case .started: return say(l10n.source.phrases.nodeStarts, ["node": node])
-        case .killed: return say(l10n.source.phrases.nodeStops, ["node": node])
-        case .paused(let place): return say("live.paused", ["node": node, "place": place])
-        case .resumed(let place): return say("live.resumed", ["node": node, "place": place])
-        case .lostSight(let message): return say("seen.lostSight", ["message": message])
+                say("seen.tookCommandNamed", "node" => node, "index" => index, "command" => $0)
+            } ?? say("seen.tookCommand", "node" => node, "index" => index)
+        case .started: return say(l10n.source.phrases.nodeStarts, "node" => node)
+        case .killed: return say(l10n.source.phrases.nodeStops, "node" => node)
+        case .paused(let place): return say("live.paused", "node" => node, "place" => place)
+        case .resumed(let place): return say("live.resumed", "node" => node, "place" => place)
+        case .lostSight(let message): return say("seen.lostSight", "message" => message)
         case .noted(let text):
-            return node == .none ? text : say("seen.printed", ["node": node, "text": text])
+            return node == .none ? text : say("seen.printed", "node" => node, "text" => text)
         case .misstep(let finding): return finding.says
         // Only a snapshot moves the end of a log without adding an entry.
         case .logGrew(let end, 0):
-            return say("seen.endsInSnapshot", ["node": node, "index": end.index])
+            return say("seen.endsInSnapshot", "node" => node, "index" => end.index)
         case .logGrew(let end, let count):
-            return say("seen.logGrew", count: count, ["node": node, "end": l10n.entry(end)])
+            return say("seen.logGrew", count: count, "node" => node, "end" => l10n.entry(end))
         case .logCut(let from, let through):
             return say(
                 "seen.logCut", count: through - from + 1,
-                ["node": node, "entries": l10n.range(from, through)])
+                "node" => node, "entries" => l10n.range(from, through))
         case .logReplaced(let index, let old, let new):
-            return say("seen.logReplaced", ["node": node, "index": index, "old": old, "new": new])
+            return say(
+                "seen.logReplaced", "node" => node, "index" => index, "old" => old, "new" => new)
         case .logCompacted(let index):
-            return say("seen.logCompacted", ["node": node, "index": index])
+            return say("seen.logCompacted", "node" => node, "index" => index)
         case .tookSnapshot(let index):
-            return say("seen.tookSnapshot", ["node": node, "index": index])
+            return say("seen.tookSnapshot", "node" => node, "index" => index)
         }
     }
 
     private func roleChange(_ role: Role, in term: Term?, at node: NodeID) -> String {
         guard let term else {
-            return say("seen.becameSomeTerm", ["node": node, "role": l10n.name(role)])
+            return say("seen.becameSomeTerm", "node" => node, "role" => l10n.name(role))
         }
         return Deed(taking: role, in: term)?.sentence(by: [node], l10n)
-            ?? say("seen.follows", ["node": node, "term": term])
+            ?? say("seen.follows", "node" => node, "term" => term)
     }
 
     /// Says that an attached node has paused goroutines, or that its state is stale.
     package func caveats(on node: NodeID, in world: Simulation) -> [String] {
         let pauses: [String] = world.pauses(of: node).map {
-            say("live.isPaused", ["node": node, "place": $0])
+            say("live.isPaused", "node" => node, "place" => $0)
         }
         guard world.isStale(node), !world.isBlocked(node) else { return pauses }
         return pauses + [
             say(
                 world.awaitsSnapshotTask(node) ? "live.isInstalling" : "live.isStale",
-                ["node": node])
+                "node" => node)
         ]
     }
 
@@ -76,7 +77,7 @@ package struct ObservedNarrator: Localizing {
     func leadership(_ world: Simulation) -> String {
         guard let leader = world.currentLeader else {
             if let stale = world.leaders.first, let term = stale.term {
-                return say("headline.onlyStale", ["node": stale.id, "term": term])
+                return say("headline.onlyStale", "node" => stale.id, "term" => term)
             }
             return say(world.source.phrases.nobodyLeads)
         }
@@ -97,8 +98,8 @@ package struct ObservedNarrator: Localizing {
         let committed = world.nodesAware(ofCommitAt: index)
         return texts.uniqued().map { text in
             let nodes = NodeSet(zip(holders, texts).filter { $0.1 == text }.map { $0.0.0 })
-            return say("seen.entryAt", ["entry": text, "nodes": l10n.list(nodes)])
-        } + [say("seen.committedAt", ["nodes": l10n.list(committed)])]
+            return say("seen.entryAt", "entry" => text, "nodes" => l10n.list(nodes))
+        } + [say("seen.committedAt", "nodes" => l10n.list(committed))]
     }
 }
 

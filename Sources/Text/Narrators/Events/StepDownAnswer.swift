@@ -1,3 +1,4 @@
+import Localization
 import RaftSim
 
 /// A leader's answer to the vote request that has made it step down.
@@ -51,6 +52,6 @@ package struct StepDownAnswer: Sendable {
     func sentence(_ l10n: Localizer) -> String {
         l10n.say(
             isGranted ? "event.stepsDownAndVotes" : "event.stepsDownAndRefuses",
-            ["node": stepDown.node, "candidate": candidate, "term": term])
+            "node" => stepDown.node, "candidate" => candidate, "term" => term)
     }
 }

@@ -1,3 +1,4 @@
+import Localization
 import RaftSim
 import TerminalUI
 
@@ -27,29 +28,29 @@ package struct BallotFormatter: Localizing {
     // MARK: The campaign
 
     package var question: [String] {
-        forms(campaign.isPreVote ? "ballot.wouldVoteFor" : "ballot.voteFor", ["node": node])
+        forms(campaign.isPreVote ? "ballot.wouldVoteFor" : "ballot.voteFor", "node" => node)
     }
 
     package func term(_ glyphs: Glyphs) -> [String] {
         let (term, count) = (campaign.term, campaign.rounds)
         guard count > 1 else {
-            return forms(campaign.isPreVote ? "ballot.preVote" : "ballot.term", ["term": term])
+            return forms(campaign.isPreVote ? "ballot.preVote" : "ballot.term", "term" => term)
         }
         return campaign.isPreVote
-            ? forms("ballot.preVotes", ["term": term, "rounds": count])
-            : forms("ballot.terms", ["range": "\(campaign.terms.lowerBound)\(glyphs.dash)\(term)"])
+            ? forms("ballot.preVotes", "term" => term, "rounds" => count)
+            : forms("ballot.terms", "range" => "\(campaign.terms.lowerBound)\(glyphs.dash)\(term)")
     }
 
     /// The votes that the candidate has counted, among all voters.
     package var votes: [String] {
         let shares: [String] = counter.shares
         guard campaign.isComplete else {
-            return forms("tally.atLeast", ["share": shares[0]])
-                + forms("tally.atLeast", ["share": shares[shares.count - 1]]).suffix(1)
+            return forms("tally.atLeast", "share" => shares[0])
+                + forms("tally.atLeast", "share" => shares[shares.count - 1]).suffix(1)
         }
         let hasHalves: Bool = campaign.quorum.outgoing != nil
         let named: String = say(
-            campaign.isPreVote ? "tally.preVotes" : "tally.votes", ["share": shares[0]])
+            campaign.isPreVote ? "tally.preVotes" : "tally.votes", "share" => shares[0])
         return hasHalves ? shares : [named] + shares
     }
 
@@ -63,7 +64,7 @@ package struct BallotFormatter: Localizing {
         case .won: return forms("tally.wonShort")
         case .ended: return forms("tally.ended")
         case .running where cannotWin:
-            return needs.last.map { forms("tally.cannotWin", ["needs": $0]) }
+            return needs.last.map { forms("tally.cannotWin", "needs" => $0) }
                 ?? forms("tally.hopeless")
         case .running: return hasMajority ? forms("tally.majority") : needs
         }
@@ -71,7 +72,7 @@ package struct BallotFormatter: Localizing {
 
     /// The votes and their verdict in one line.
     package var tally: String {
-        say("tally.line", ["counted": votes[0], "verdict": verdict[verdict.count - 1]])
+        say("tally.line", "counted" => votes[0], "verdict" => verdict[verdict.count - 1])
     }
 
     private var unit: QuorumFormatter.Unit { campaign.isPreVote ? .preVotes : .votes }
@@ -84,7 +85,7 @@ package struct BallotFormatter: Localizing {
     package var summary: String {
         say(
             "ballot.summary",
-            ["term": term(.unicode)[0], "question": question[0], "tally": tally])
+            "term" => term(.unicode)[0], "question" => question[0], "tally" => tally)
     }
 
     // MARK: One cell
@@ -104,24 +105,24 @@ package struct BallotFormatter: Localizing {
             return isFromEarlierRound ? forms("ballot.earlierYes") : [yes]
         }
         switch (ballot.answer, ballot.stage) {
-        case (.yes, .reply(.lost)): return forms("ballot.yesLost", ["yes": yes])
+        case (.yes, .reply(.lost)): return forms("ballot.yesLost", "yes" => yes)
         case (.yes, .reply(.delivered)):
             return forms(
                 campaign.outcome == .running ? "ballot.yesUncounted" : "ballot.yesLate",
-                ["yes": yes])
+                "yes" => yes)
         case (.yes, _): return [yes]
         case (.no(let reason), _):
-            return reasons(reason, of: voter).map { say("ballot.no", ["reason": $0]) } + [
+            return reasons(reason, of: voter).map { say("ballot.no", "reason" => $0) } + [
                 say("rows.no")
             ]
         case (.ignored(let reason), _):
-            return reasons(reason, of: voter).map { say("ballot.ignoredFor", ["reason": $0]) }
+            return reasons(reason, of: voter).map { say("ballot.ignoredFor", "reason" => $0) }
                 + forms("ballot.ignored")
         case (.interrupted, _): return forms("ballot.interrupted")
         case (.unknown, _): return forms("ballot.unknown")
         case (nil, .request(.inFlight)):
             return [l10n.name(campaign.isPreVote ? MessageKind.preVote : .vote)]
-                + forms("ballot.asks", ["node": node])
+                + forms("ballot.asks", "node" => node)
         case (nil, .request(.lost(let reason))):
             return forms(reason == .receiverDown ? "ballot.wasDown" : "ballot.requestLost")
         case (nil, _) where !campaign.isComplete: return forms("ballot.unknown")
@@ -142,13 +143,13 @@ package struct BallotFormatter: Localizing {
 
     private func reasons(_ reason: Ballot.Reason?, of voter: NodeID) -> [String] {
         switch reason {
-        case .votedFor(let other): forms("ballot.voted", ["node": other])
+        case .votedFor(let other): forms("ballot.voted", "node" => other)
         case .hasLeader(voter): forms("ballot.isLeader")
-        case .hasLeader(let leader): forms("ballot.hasLeader", ["node": leader])
+        case .hasLeader(let leader): forms("ballot.hasLeader", "node" => leader)
         case .laterTerm: forms("ballot.laterTerm")
         case .logBehind:
             forms(
-                isOutdated(at: voter) ? "ballot.logWasBehind" : "ballot.logBehind", ["node": node])
+                isOutdated(at: voter) ? "ballot.logWasBehind" : "ballot.logBehind", "node" => node)
         case nil: []
         }
     }
@@ -157,13 +158,13 @@ package struct BallotFormatter: Localizing {
     package func comparison(at voter: NodeID) -> [String] {
         guard let (own, theirs) = campaign[voter].differingLogs else { return [] }
         if theirs == .zero {
-            return isOutdated(at: voter) ? [] : forms("ballot.emptyLog", ["node": node])
+            return isOutdated(at: voter) ? [] : forms("ballot.emptyLog", "node" => node)
         }
         let isByTerm = own.term != theirs.term && own != .zero
         let (one, other) = isByTerm ? (own.term, theirs.term) : (own.index, theirs.index)
         return forms(
             isByTerm ? "ballot.lastTerms" : "ballot.lastIndexes",
-            ["own": one, "sign": one > other ? ">" : "<", "theirs": other, "node": node])
+            "own" => one, "sign" => one > other ? ">" : "<", "theirs" => other, "node" => node)
     }
 
     /// Where the request or the reply is.
@@ -174,14 +175,15 @@ package struct BallotFormatter: Localizing {
         case (.yes, _) where voter == node:
             return forms(
                 campaign.outcome == .running ? "ballot.notCountedYet" : "ballot.notCounted")
-        case (_, .request(.inFlight)): return forms("ballot.inFlight", ["from": node, "to": voter])
-        case (_, .reply(.inFlight)): return forms("ballot.inFlight", ["from": voter, "to": node])
+        case (_, .request(.inFlight)):
+            return forms("ballot.inFlight", "from" => node, "to" => voter)
+        case (_, .reply(.inFlight)): return forms("ballot.inFlight", "from" => voter, "to" => node)
         case (_, .request(.delivered)): return forms("ballot.requestArrived")
-        case (_, .reply(.delivered)): return forms("ballot.replyArrived", ["node": node])
+        case (_, .reply(.delivered)): return forms("ballot.replyArrived", "node" => node)
         case (_, .request(.lost(.receiverDown))): return forms("ballot.requestLost")
         case (_, .request(.lost(.linkCut))), (.yes, .reply(.lost(.linkCut))):
             return forms("ballot.linkCut")
-        case (.yes, .reply(.lost(.receiverDown))): return forms("ballot.nodeDown", ["node": node])
+        case (.yes, .reply(.lost(.receiverDown))): return forms("ballot.nodeDown", "node" => node)
         case (_, .request(.lost(.dropped))), (.yes, .reply(.lost(.dropped))):
             return forms(l10n.source.phrases.droppedBallot)
         case (_, .request(.lost(.damaged))), (.yes, .reply(.lost(.damaged))):
@@ -204,7 +206,7 @@ package struct BallotFormatter: Localizing {
         let parts = [label(of: voter), comparison(at: voter), progress(of: voter)]
         return say(
             "ballot.line",
-            ["node": voter, "text": parts.compactMap { $0.first }.joined(separator: "; ")])
+            "node" => voter, "text" => parts.compactMap { $0.first }.joined(separator: "; "))
     }
 }
 
@@ -238,5 +240,5 @@ extension Simulation {
 
 extension Campaign {
     /// Orders campaigns by term, with a term's pre-votes before its elections.
-    package var rank: Int { 2 * term + (isPreVote ? 0 : 1) }
+    package var rank: Int64 { 2 * Int64(term) + (isPreVote ? 0 : 1) }
 }

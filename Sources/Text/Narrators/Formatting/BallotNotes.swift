@@ -1,3 +1,4 @@
+import Localization
 import RaftSim
 
 /// For a page, which has no columns: each candidate's tally, and each node's refusals.
@@ -76,9 +77,9 @@ package struct BallotNotes {
         else { return formats[node]?.tally }
         let refusal =
             if case .no = answer {
-                format.say("ballot.noTo", ["node": candidate])
+                format.say("ballot.noTo", "node" => candidate)
             } else {
-                format.say("ballot.ignores", ["node": candidate])
+                format.say("ballot.ignores", "node" => candidate)
             }
         return ([refusal] + format.reason(of: node).prefix(1)).joined(separator: ": ")
     }

@@ -1,3 +1,4 @@
+import Localization
 import RaftSim
 
 /// Formats the commands in log entries and their results.
@@ -31,17 +32,17 @@ package struct CommandFormatter: Localizing {
     package func answer(_ answer: AnswerKind) -> String {
         if l10n.wording == .tinykv, let name = answer.tinyKVError { return name }
         return switch answer {
-        case .result(let position): say("answer.result", ["index": position.index])
+        case .result(let position): say("answer.result", "index" => position.index)
         case .outdated: say("answer.outdated")
         case .sessionExpired: say("answer.sessionExpired")
         case .staleCommand: say("answer.staleCommand")
         case .notLeader(let hint):
-            hint == .none ? say("answer.notLeader") : say("answer.notLeaderHint", ["hint": hint])
-        case .epochNotMatch(let epoch): say("answer.epochNotMatch", ["epoch": epoch])
+            hint == .none ? say("answer.notLeader") : say("answer.notLeaderHint", "hint" => hint)
+        case .epochNotMatch(let epoch): say("answer.epochNotMatch", "epoch" => epoch)
         case .keyNotInRegion: say("answer.keyNotInRegion")
         case .regionNotFound: say("answer.regionNotFound")
         case .dropped: say("answer.dropped")
-        case .forwarded(let leader): say("answer.forwarded", ["leader": leader])
+        case .forwarded(let leader): say("answer.forwarded", "leader" => leader)
         case .connectionLost: say("answer.connectionLost")
         }
     }
@@ -88,7 +89,7 @@ package struct CommandFormatter: Localizing {
         switch first {
         case .put(let key, let value):
             if case .filler = ProposedValue(value) {
-                return say("rows.putOf", ["key": l10n.text(key)]) + more
+                return say("rows.putOf", "key" => l10n.text(key)) + more
             }
             return pair(key, value) + more
         case .get(let key): return "get \(l10n.text(key))\(more)"
@@ -120,7 +121,7 @@ package struct CommandFormatter: Localizing {
             switch step {
             case .voter(let node): "+\(l10n.name(node))"
             // The same step adds a learner, or takes a voter's vote away.
-            case .learner(let node): say("rows.makesLearner", ["node": node])
+            case .learner(let node): say("rows.makesLearner", "node" => node)
             case .removal(let node): "-\(l10n.name(node))"
             }
         }
@@ -134,7 +135,7 @@ package struct CommandFormatter: Localizing {
         case .value(let value):
             guard let value else { return say("request.noKey") }
             let text = l10n.text(value, limit: 80)
-            return say("request.value", ["text": text])
+            return say("request.value", "text" => text)
         case .pairs(let pairs):
             if pairs.isEmpty { return say("request.noKeys") }
             let texts = pairs.prefix(20).map { l10n.text($0, limit: 40) }
@@ -143,7 +144,7 @@ package struct CommandFormatter: Localizing {
             }
             let list = shown.joined(separator: " ")
             let count = pairs.count / 2 - 10
-            return count > 0 ? say("request.moreKeys", count: count, ["list": list]) : list
+            return count > 0 ? say("request.moreKeys", count: count, "list" => list) : list
         }
     }
 }

@@ -1,3 +1,4 @@
+import Localization
 import RaftSim
 
 /// Describes the keys and values of a state machine or a snapshot.
@@ -23,10 +24,10 @@ package struct DataFormatter: Localizing {
         let choices: [Selection] = selections(from: map)
         let size: String = say("grid.keys", count: map.count)
         let counted: [String] = choices.map {
-            $0.isAll ? $0.text : say("data.some", ["size": size, "pairs": $0.text])
+            $0.isAll ? $0.text : say("data.some", "size" => size, "pairs" => $0.text)
         }
         let shortest = choices.suffix(1).filter { !$0.isAll }
-        return counted + shortest.map { say("data.first", ["pair": $0.text]) } + [size]
+        return counted + shortest.map { say("data.first", "pair" => $0.text) } + [size]
     }
 
     /// The same, for a reader who has to know which keys there are.
@@ -42,7 +43,7 @@ package struct DataFormatter: Localizing {
         func isLong(_ text: String) -> Bool { text.count > Self.maxShortPairLength }
         guard pairs.contains(where: { isLong($0.text) }) else { return [] }
         let texts: [String] = pairs.map { key, text in
-            isLong(text) ? say("data.first", ["pair": "\(l10n.text(key))="]) : text
+            isLong(text) ? say("data.first", "pair" => "\(l10n.text(key))=") : text
         }
         return [texts.joined(separator: " ")]
     }
@@ -55,21 +56,21 @@ package struct DataFormatter: Localizing {
         }
         let pairs: String = listed.map { pair($0, map[$0] ?? []) }.joined(separator: " ")
         guard listed.count < map.count else { return pairs }
-        return say("data.some", ["size": say("grid.keys", count: map.count), "pairs": pairs])
+        return say("data.some", "size" => say("grid.keys", count: map.count), "pairs" => pairs)
     }
 
     /// Forms that can't be mistaken for commands: `data: x=2 y=1`, `data: x=2… (2 keys)`, `2 keys`.
     package func labeledForms(_ map: KeyValueMap) -> [String] {
-        guard !map.isEmpty else { return [say("data.labeled", ["data": say("data.empty")])] }
+        guard !map.isEmpty else { return [say("data.labeled", "data" => say("data.empty"))] }
         let size: String = say("grid.keys", count: map.count)
         let texts: [String] = selections(from: map).flatMap { selection -> [String] in
             guard !selection.isAll else { return [selection.text] }
             // A pair such as `j=(1KiB)…` says less than the number of keys does.
             guard !selection.hasFiller else { return [] }
-            let some: String = say("data.first", ["pair": selection.text])
+            let some: String = say("data.first", "pair" => selection.text)
             return ["\(some) (\(size))", some]
         }
-        return (texts + [size]).map { say("data.labeled", ["data": $0]) } + [size]
+        return (texts + [size]).map { say("data.labeled", "data" => $0) } + [size]
     }
 
     private struct Selection {

@@ -16,16 +16,16 @@ package struct MessageFormatter: Localizing {
         case .message: return "\(name) \(payload(flight.message))"
         case .chunk(let chunk) where chunk.number == 0:
             let message = "\(name) \(payload(flight.message))"
-            return say("transfer.first", ["message": message, "chunks": chunk.count])
+            return say("transfer.first", "message" => message, "chunks" => chunk.count)
         case .chunk(let chunk):
             return say(
                 "transfer.chunkOf",
-                ["chunk": chunk.number + 1, "chunks": chunk.count, "transfer": chunk.transfer])
+                "chunk" => chunk.number + 1, "chunks" => chunk.count, "transfer" => chunk.transfer)
         case .reply(let reply):
-            if reply.isDone { return say("transfer.hasAll", ["transfer": reply.transfer]) }
+            if reply.isDone { return say("transfer.hasAll", "transfer" => reply.transfer) }
             return say(
                 reply.hasGap ? "transfer.hasGap" : "transfer.has",
-                ["chunks": reply.firstMissing, "transfer": reply.transfer])
+                "chunks" => reply.firstMissing, "transfer" => reply.transfer)
         }
     }
 
@@ -36,36 +36,34 @@ package struct MessageFormatter: Localizing {
             message.entries.isEmpty
                 ? say(
                     "message.append.empty",
-                    ["previous": message.position, "commit": message.commit])
+                    "previous" => message.position, "commit" => message.commit)
                 : say(
                     "message.append.entries", count: message.entries.count,
-                    ["previous": message.position])
+                    "previous" => message.position)
         case .appendResponse where message.rejectsOldTerm:
-            say("message.append.stale", ["term": message.term])
+            say("message.append.stale", "term" => message.term)
         case .appendResponse where message.omitsHint:
-            say("message.append.noPlain", ["index": message.index])
-        case .appendResponse where message.saysOnlyTerm: say("status.term", ["term": message.term])
+            say("message.append.noPlain", "index" => message.index)
+        case .appendResponse where message.saysOnlyTerm: say("status.term", "term" => message.term)
         case .appendResponse:
             message.reject
                 ? say(
                     "message.append.no",
-                    [
-                        "index": message.index, "hint": message.rejectHint,
-                        "term": message.logTerm,
-                    ])
-                : say("message.append.yes", ["index": message.index])
+                    "index" => message.index, "hint" => message.rejectHint,
+                    "term" => message.logTerm)
+                : say("message.append.yes", "index" => message.index)
         case .vote, .preVote:
-            say("message.vote.request", ["term": message.term, "last": message.position])
+            say("message.vote.request", "term" => message.term, "last" => message.position)
         case .voteResponse, .preVoteResponse:
             message.reject
-                ? say("message.vote.no") : say("message.vote.yes", ["term": message.term])
+                ? say("message.vote.no") : say("message.vote.yes", "term" => message.term)
         case .snapshot:
-            message.snapshot.map { say("message.snapshotUpTo", ["place": $0.position]) } ?? ""
-        case .heartbeat: say("message.commit", ["commit": message.commit])
+            message.snapshot.map { say("message.snapshotUpTo", "place" => $0.position) } ?? ""
+        case .heartbeat: say("message.commit", "commit" => message.commit)
         case .heartbeatResponse, .timeoutNow: "t\(message.term)"
         case .transferLeader: message.transferee.description
         case .readIndex: message.entries.first.map { l10n.text($0.payload) } ?? ""
-        case .readIndexResponse: say("message.readUpTo", ["index": message.index])
+        case .readIndexResponse: say("message.readUpTo", "index" => message.index)
         case .proposal:
             message.entries.first.map { CommandFormatter(l10n).full($0.displayPayload) } ?? ""
         }
@@ -78,16 +76,16 @@ package struct MessageFormatter: Localizing {
             let count = "+\(message.entries.count)"
             return ["\(message.position) \(count)", "\(message.position)\(count)", count]
         case .appendResponse where message.rejectsOldTerm:
-            return forms("wire.rejectsTerm", ["term": message.term])
+            return forms("wire.rejectsTerm", "term" => message.term)
         case .appendResponse where message.saysOnlyTerm:
-            return forms("ballot.term", ["term": message.term])
+            return forms("ballot.term", "term" => message.term)
         case .appendResponse:
-            return forms(message.reject ? "network.no" : "network.ok", ["index": message.index])
+            return forms(message.reject ? "network.no" : "network.ok", "index" => message.index)
         case .vote, .preVote:
             let term = "t\(message.term)"
             return [payload(message), "\(term), \(message.position)", term]
         case .voteResponse, .preVoteResponse:
-            return [say(message.reject ? "network.no2" : "network.yes", ["term": message.term])]
+            return [say(message.reject ? "network.no2" : "network.yes", "term" => message.term)]
         case .snapshot: return [message.snapshot?.position.description ?? ""]
         case .heartbeat: return ["t\(message.term) c\(message.commit)", "c\(message.commit)"]
         case .heartbeatResponse, .timeoutNow, .transferLeader, .readIndex, .readIndexResponse:
@@ -129,14 +127,14 @@ package struct MessageFormatter: Localizing {
         if flight.completeMessage == nil { return MessageFieldFormatter(l10n).list(of: flight) }
         // No adapter reports the hint in a rejection.
         if flight.fields != nil, flight.message.kind == .appendResponse, flight.message.reject {
-            return say("message.append.noPlain", ["index": flight.message.index])
+            return say("message.append.noPlain", "index" => flight.message.index)
         }
         return switch flight.cargo {
         case .message: payload(flight.message)
         case .chunk(let chunk):
             say(
                 "network.chunkOf", count: chunk.count,
-                ["number": chunk.number + 1, "transfer": chunk.transfer])
+                "number" => chunk.number + 1, "transfer" => chunk.transfer)
                 + (chunk.number == 0 ? ", \(payload(flight.message))" : "")
         case .reply: contents(flight)
         }
@@ -144,7 +142,7 @@ package struct MessageFormatter: Localizing {
 
     package func lossReason(_ reason: LossReason) -> String {
         if reason == .dropped { return say(l10n.source.phrases.dropped) }
-        return say(.member(String(describing: reason), of: "loss"))
+        return say(.member(reason.description, of: "loss"))
     }
 
     /// Short forms of what a message carries, for six to ten columns, longest first.
@@ -157,7 +155,7 @@ package struct MessageFormatter: Localizing {
         case .chunk(let chunk): return ["\(chunk.number + 1)/\(chunk.count)"]
         case .reply(let reply):
             return [
-                say("network.has", ["firstMissing": reply.firstMissing]), "\(reply.firstMissing)",
+                say("network.has", "firstMissing" => reply.firstMissing), "\(reply.firstMissing)",
             ]
         case .message: return shortPayloads(flight.message)
         }

@@ -1,3 +1,4 @@
+import Localization
 import RaftSim
 
 /// Formats quorum sizes and vote counts, also in joint consensus.
@@ -17,10 +18,8 @@ package struct QuorumFormatter: Localizing {
         let new = quorum.incoming
         return say(
             "members.needed",
-            [
-                "new": new.needed, "voters": l10n.list(new.voters), "old": old.needed,
-                "outgoing": l10n.list(old.voters),
-            ])
+            "new" => new.needed, "voters" => l10n.list(new.voters), "old" => old.needed,
+            "outgoing" => l10n.list(old.voters))
     }
 
     /// What follows "has": "1 of 5 votes and needs 2 more".
@@ -28,11 +27,11 @@ package struct QuorumFormatter: Localizing {
         let share: String = share(unit, from: nodes, of: quorum)
         return switch Shortfall(of: nodes, in: quorum) {
         case nil: share
-        case .plain(let missing): say("quorum.lacks", ["share": share, "missing": missing])
-        case .old(let old): say("quorum.lacksOld", ["share": share, "old": old])
-        case .new(let new): say("quorum.lacksNew", ["share": share, "new": new])
+        case .plain(let missing): say("quorum.lacks", "share" => share, "missing" => missing)
+        case .old(let old): say("quorum.lacksOld", "share" => share, "old" => old)
+        case .new(let new): say("quorum.lacksNew", "share" => share, "new" => new)
         case .both(let old, let new):
-            say("quorum.lacksBoth", ["share": share, "old": old, "new": new])
+            say("quorum.lacksBoth", "share" => share, "old" => old, "new" => new)
         }
     }
 
@@ -42,21 +41,19 @@ package struct QuorumFormatter: Localizing {
         let has: Int = new.intersection(nodes).count
         guard let old = quorum.outgoing?.voters else {
             return switch unit {
-            case .votes: say("quorum.votes", count: new.count, ["has": has])
-            case .preVotes: say("quorum.preVotes", count: new.count, ["has": has])
-            case .acknowledgments: say("quorum.acknowledgments", count: new.count, ["has": has])
+            case .votes: say("quorum.votes", count: new.count, "has" => has)
+            case .preVotes: say("quorum.preVotes", count: new.count, "has" => has)
+            case .acknowledgments: say("quorum.acknowledgments", count: new.count, "has" => has)
             }
         }
         let voters: String = say(
             "quorum.jointVoters",
-            [
-                "old": old.intersection(nodes).count, "oldVoters": old.count, "new": has,
-                "newVoters": new.count,
-            ])
+            "old" => old.intersection(nodes).count, "oldVoters" => old.count, "new" => has,
+            "newVoters" => new.count)
         return switch unit {
-        case .votes: say("quorum.jointVotes", ["voters": voters])
-        case .preVotes: say("quorum.jointPreVotes", ["voters": voters])
-        case .acknowledgments: say("quorum.jointAcknowledgments", ["voters": voters])
+        case .votes: say("quorum.jointVotes", "voters" => voters)
+        case .preVotes: say("quorum.jointPreVotes", "voters" => voters)
+        case .acknowledgments: say("quorum.jointAcknowledgments", "voters" => voters)
         }
     }
 
@@ -64,13 +61,13 @@ package struct QuorumFormatter: Localizing {
     func areNeeded(_ quorum: Quorum) -> String {
         // A joint quorum is always plural.
         let count = quorum.outgoing == nil ? quorum.needed : 2
-        return say("why.areNeeded", count: count, ["quorum": needed(quorum)])
+        return say("why.areNeeded", count: count, "quorum" => needed(quorum))
     }
 
     /// The votes that win an election, such as "3 votes".
     func votesNeeded(_ quorum: Quorum) -> String {
         quorum.outgoing == nil
-            ? say("why.votesNeeded", count: quorum.needed, ["quorum": quorum.needed])
-            : say("why.votesOfBothHalves", ["quorum": needed(quorum)])
+            ? say("why.votesNeeded", count: quorum.needed, "quorum" => quorum.needed)
+            : say("why.votesOfBothHalves", "quorum" => needed(quorum))
     }
 }

@@ -1,3 +1,4 @@
+import Localization
 import RaftSim
 import TerminalUI
 
@@ -20,24 +21,22 @@ package struct TallyFormatter: Localizing {
     package var shares: [String] {
         let new: Majority = quorum.incoming
         guard let old = quorum.outgoing else {
-            return forms("tally.share", ["counted": count(in: new), "voters": new.voters.count])
+            return forms("tally.share", "counted" => count(in: new), "voters" => new.voters.count)
         }
         return forms(
             "tally.joint",
-            [
-                "old": count(in: old), "oldVoters": old.voters.count, "new": count(in: new),
-                "newVoters": new.voters.count,
-            ])
+            "old" => count(in: old), "oldVoters" => old.voters.count, "new" => count(in: new),
+            "newVoters" => new.voters.count)
     }
 
     /// `needs 2 more votes` or `needs 2 more`, the longest form first; empty if it has a quorum.
     package func needs(_ unit: QuorumFormatter.Unit) -> [String] {
         switch Shortfall(of: counted, in: quorum) {
         case nil: []
-        case .plain(let missing): needs(missing, unit) + forms("tally.lacks", ["missing": missing])
-        case .old(let old): forms("tally.lacksOld", ["old": old])
-        case .new(let new): forms("tally.lacksNew", ["new": new])
-        case .both(let old, let new): forms("tally.lacksBoth", ["old": old, "new": new])
+        case .plain(let missing): needs(missing, unit) + forms("tally.lacks", "missing" => missing)
+        case .old(let old): forms("tally.lacksOld", "old" => old)
+        case .new(let new): forms("tally.lacksNew", "new" => new)
+        case .both(let old, let new): forms("tally.lacksBoth", "old" => old, "new" => new)
         }
     }
 
@@ -51,7 +50,7 @@ package struct TallyFormatter: Localizing {
 
     /// The size of the majority, for a count that may be too low to say what is missing.
     package var needsInAll: [String] {
-        forms("tally.needsInAll", ["needed": QuorumFormatter(l10n).needed(quorum)])
+        forms("tally.needsInAll", "needed" => QuorumFormatter(l10n).needed(quorum))
     }
 
     /// One box for each voter, filled if it is counted. A joint configuration has two groups, the

@@ -4,7 +4,7 @@ import RaftSim
 /// Every reader of a caption that may be false sees a label: on the screen, and in each export.
 extension MessageCatalog {
     package func labelingUnchecked(_ caption: String) -> String {
-        quoting("whatIf.unchecked", ["text": caption])
+        quoting("whatIf.unchecked", "text" => caption)
     }
 
     /// A line as a reader gets it.

@@ -1,3 +1,4 @@
+import Localization
 import RaftSim
 
 /// The headline for attached code. It makes the same claims as for a simulation, but only those
@@ -18,7 +19,7 @@ struct AttachedHeadline: Localizing {
             // Nothing is known about the nodes' disks.
             if case .commit(_, let entries, let holders) = claim {
                 headline.more = say(
-                    "live.storedOn", count: entries.count, ["holders": l10n.names(holders)])
+                    "live.storedOn", count: entries.count, "holders" => l10n.names(holders))
             }
             return headline
         }
@@ -51,7 +52,7 @@ struct AttachedHeadline: Localizing {
             case .notAdvanced(let entry, _, _)? =
                 CommitClaim.whyNot(first.index, on: backlog.leader, in: world).last
         {
-            headline.more = say("live.notAdvancedShort", ["index": entry.index])
+            headline.more = say("live.notAdvancedShort", "index" => entry.index)
         }
         return headline
     }

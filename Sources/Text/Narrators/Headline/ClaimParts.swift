@@ -204,19 +204,19 @@ package struct UncommittedEntries: Sendable {
             return world.pace == .manual ? .waitingReplies(from: replies) : .replies(from: replies)
         }
         // A later leader may send the same entry, but the reply to that goes to the later leader.
-        let own = world.network.flights.map(\.message).filter {
+        let own = world.network.flights.map { $0.message }.filter {
             $0.term == term && $0.carries(entry)
         }
         // A leader may send an entry again after it has arrived.
         let awaiting = missing.subtracting(copies.holders).filter {
             world.node($0)?.hasQueued(entry) != true
         }
-        let appends = NodeSet(own.map(\.to)).intersection(NodeSet(awaiting))
+        let appends = NodeSet(own.map { $0.to }).intersection(NodeSet(awaiting))
         if !appends.isEmpty { return .appends(to: appends) }
         let writers = missing.intersection(copies.onlyInMemory).compactMap(world.node).filter {
             $0.id != leader && $0.isRunning && !$0.isDiskFull
         }
-        return writers.isEmpty ? .nothing : .writes(at: NodeSet(writers.map(\.id)))
+        return writers.isEmpty ? .nothing : .writes(at: NodeSet(writers.map { $0.id }))
     }
 }
 
@@ -252,7 +252,7 @@ package struct FollowerLag: Sendable {
         let same: Kind = others.count + 1 == statuses.count ? .equal : .membersEqual
         (self.leader, reachesMajority) = (leader, world.reachesMajority(leader))
         kind = others.isEmpty ? .alone : found?.0 ?? same
-        nodes = NodeSet(found?.1.map(\.id) ?? [])
+        nodes = NodeSet(found?.1.map { $0.id } ?? [])
     }
 }
 

@@ -1,3 +1,4 @@
+import Localization
 import RaftSim
 
 /// What nodes that can reach each other again have to settle. The most important comes first, and
@@ -33,17 +34,17 @@ package enum Disagreement: Equatable, Sendable {
     func sentence(_ l10n: Localizer) -> String {
         switch self {
         case .staleLeader(let node, let term):
-            l10n.say("headline.isStale", ["node": node, "term": term])
+            l10n.say("headline.isStale", "node" => node, "term" => term)
         case .staleLeaders(let nodes):
-            l10n.say("headline.areStale", ["nodes": l10n.names(nodes, most: Deed.mostNames)])
+            l10n.say("headline.areStale", "nodes" => l10n.names(nodes, most: Deed.mostNames))
         case .conflict(let nodes):
             l10n.say(
                 "headline.lag.conflicting", count: nodes.count,
-                ["nodes": l10n.names(nodes, most: Deed.mostNames)])
+                "nodes" => l10n.names(nodes, most: Deed.mostNames))
         case .higherTerm(let nodes, let leader):
             l10n.say(
                 "headline.inHigherTerm", count: nodes.count,
-                ["nodes": l10n.names(nodes, most: 2), "leader": leader])
+                "nodes" => l10n.names(nodes, most: 2), "leader" => leader)
         }
     }
 }

@@ -338,7 +338,7 @@ package enum HeadlineClaim: Sendable {
 
     private static func remedy(for node: NodeID, _ world: Simulation) -> Remedy {
         guard world.clusterConfiguration.members.contains(node) else { return .notMember }
-        let rest = NodeSet(world.nodes.lazy.map(\.id).filter { !world.hasForgotten($0) })
+        let rest = NodeSet(world.nodes.lazy.map { $0.id }.filter { !world.hasForgotten($0) })
         return world.clusterQuorum.isReached(by: rest) ? .replace : .noMajority
     }
 
@@ -373,7 +373,7 @@ package enum HeadlineClaim: Sendable {
         if let successor = newest.successor {
             return .deposedLeader(newest.id, term, by: successor)
         }
-        if let stale = leaders.first(where: \.isDeposed), let staleTerm = stale.term {
+        if let stale = leaders.first(where: { $0.isDeposed }), let staleTerm = stale.term {
             return .twoLeaders(newest.id, stale: stale.id, staleTerm: staleTerm)
         }
         let later = world.members(beyondTermOf: newest.id)

@@ -21,7 +21,8 @@ package struct HeadlineEvent: Sendable {
         case .termLost(let term, _):
             // The event assumes that no link is restored before a request is resent.
             let candidates =
-                world.contenders ?? NodeSet(CampaignProgress.all(.candidate, in: world).map(\.node))
+                world.contenders
+                ?? NodeSet(CampaignProgress.all(.candidate, in: world).map { $0.node })
             let isOpen = candidates.contains { world.campaigns.latest(of: $0)?.term == term }
             return !isOpen && !world.hasHadLeader(term)
                 && world.leaders.allSatisfy { $0.term ?? 0 < term }

@@ -1,3 +1,4 @@
+import Localization
 import RaftSim
 
 /// What keeps the cluster, or a part of it, from electing a leader or committing an entry.
@@ -53,14 +54,14 @@ package enum Obstacle: Equatable, Sendable {
 
     package func sentence(_ l10n: Localizer) -> String {
         switch self {
-        case .cutOff(let side): return l10n.say("obstacle.cutOff", ["nodes": l10n.names(side)])
+        case .cutOff(let side): return l10n.say("obstacle.cutOff", "nodes" => l10n.names(side))
         case .slowVotes(let slow): return slow.remark(l10n)
         case .tooFewRunning(let running, let quorum):
             guard !running.isEmpty else { return l10n.say("obstacle.noneRunning") }
             guard quorum.outgoing == nil else { return l10n.say("obstacle.tooFewForBoth") }
             return l10n.say(
                 "obstacle.tooFewRunning", count: running.count,
-                ["voters": quorum.voters.count, "needed": quorum.needed])
+                "voters" => quorum.voters.count, "needed" => quorum.needed)
         }
     }
 }

@@ -1,3 +1,4 @@
+import Localization
 import RaftSim
 
 /// The current leader of a cluster that keeps electing new ones.
@@ -21,10 +22,11 @@ package struct UnsettledLeader: Sendable {
     package func headline(_ l10n: Localizer) -> Headline {
         let time: String = l10n.time(.start + span)
         var headline = Headline(
-            text: l10n.say("headline.unsettled", ["leader": leader, "count": count, "span": time]))
+            text: l10n.say(
+                "headline.unsettled", "leader" => leader, "count" => count, "span" => time))
         guard !unreached.isEmpty else { return headline }
         headline.more = l10n.say(
-            "headline.unsettledMore", ["leader": leader, "nodes": l10n.names(unreached)])
+            "headline.unsettledMore", "leader" => leader, "nodes" => l10n.names(unreached))
         return headline
     }
 }

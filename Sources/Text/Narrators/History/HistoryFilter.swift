@@ -32,8 +32,8 @@ package struct HistoryFilter: Hashable, Sendable {
 
     /// The filter as the user would type it.
     package var description: String {
-        let names = nodes.map(\.description)
-        let kinds = Kind.allCases.filter(kinds.contains).map(\.rawValue)
+        let names = nodes.map { $0.description }
+        let kinds = Kind.allCases.filter(kinds.contains).map { $0.rawValue }
         return (names + kinds + (text.isEmpty ? [] : [text])).joined(separator: " ")
     }
 
@@ -76,8 +76,8 @@ package struct HistoryFilter: Hashable, Sendable {
 
 extension EventSubject {
     /// The names of all subjects, for a usage line.
-    package static let usage = allCases.map(\.rawValue).joined(separator: " | ")
+    package static let usage = allCases.map { $0.rawValue }.joined(separator: " | ")
 
     /// The names of all subjects, separated by commas for reading aloud.
-    package static var names: String { allCases.map(\.rawValue).joined(separator: ", ") }
+    package static var names: String { allCases.map { $0.rawValue }.joined(separator: ", ") }
 }

@@ -1,3 +1,4 @@
+import Localization
 import RaftSim
 
 /// A rejection by observed code that no fact explains: the reply says no, for a reason of its own.
@@ -27,9 +28,10 @@ enum ObservedRejection {
     func sentence(_ l10n: Localizer) -> String {
         switch self {
         case .sent(let node, let sender, let request):
-            l10n.say("event.rejects", ["node": node, "from": sender, "kind": l10n.name(request)])
+            l10n.say(
+                "event.rejects", "node" => node, "from" => sender, "kind" => l10n.name(request))
         case .received(let node, let sender):
-            l10n.say("event.receivesRejection", ["node": node, "from": sender])
+            l10n.say("event.receivesRejection", "node" => node, "from" => sender)
         }
     }
 }

@@ -34,7 +34,7 @@ package struct ActionRow: Sendable {
     }
 
     /// The names of all its keys and key pairs.
-    package var keyNames: [String] { keys.map(\.name) + pairs.map(\.name) }
+    package var keyNames: [String] { keys.map { $0.name } + pairs.map { $0.name } }
 
     /// Whether its keys are active only while a walkthrough is being presented.
     package var isForPresenting: Bool { group == .presenting && action != .present }

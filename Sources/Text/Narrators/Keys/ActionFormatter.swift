@@ -25,13 +25,13 @@ package struct ActionFormatter: Localizing {
 
     /// One sentence for the help screen.
     package func help(_ action: Action) -> String {
-        if let node = action.selectedNode { return say("action.select.help", ["node": node]) }
+        if let node = action.selectedNode { return say("action.select.help", "node" => node) }
         return say(.member("\(action.rawValue).help", of: "action"))
     }
 
     /// The names of keys, for the error about an unknown one.
     package var keyNames: String {
-        say("notice.keyNames", ["names": Key.named.map(\.name).joined(separator: ", ")])
+        say("notice.keyNames", "names" => Key.named.map { $0.name }.joined(separator: ", "))
     }
 
     package func name(_ group: ActionRow.Group) -> String {

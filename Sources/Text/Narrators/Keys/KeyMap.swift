@@ -120,7 +120,7 @@ package struct KeyMap: Equatable, Sendable {
     /// - Parameter isPresenting: whether the presentation keys take precedence.
     package func action(of key: Key, isPresenting: Bool = false) -> Action? {
         let actions = actions[key] ?? []
-        let own = isPresenting ? actions.first(where: \.row.isForPresenting) : nil
+        let own = isPresenting ? actions.first { $0.row.isForPresenting } : nil
         return own ?? actions.first { !$0.row.isForPresenting }
     }
 

@@ -1,3 +1,4 @@
+import Localization
 import RaftSim
 
 /// What a node has done, in the terms that simulated, attached and logged clusters share. Each deed
@@ -37,21 +38,22 @@ package enum Deed: Hashable, Sendable {
         let names: String = l10n.names(nodes, most: Self.mostNames)
         let areSeveral: Bool = nodes.count > 1
         return switch self {
-        case .preVote where areSeveral: l10n.say("playback.preVote", ["nodes": names])
-        case .preVote(let term): l10n.say("headline.news.asksFirst", ["node": names, "term": term])
+        case .preVote where areSeveral: l10n.say("playback.preVote", "nodes" => names)
+        case .preVote(let term):
+            l10n.say("headline.news.asksFirst", "node" => names, "term" => term)
         case .campaign(let term) where areSeveral:
-            l10n.say("playback.campaign", ["nodes": names, "term": term])
+            l10n.say("playback.campaign", "nodes" => names, "term" => term)
         case .campaign(let term):
-            l10n.say("headline.news.campaigns", ["node": names, "term": term])
+            l10n.say("headline.news.campaigns", "node" => names, "term" => term)
         case .vote(let candidate, let term):
-            l10n.say("headline.grantsVote", ["voter": names, "node": candidate, "term": term])
-        case .victory(let term): l10n.say("headline.news.leads", ["node": names, "term": term])
-        case .stepDown: l10n.say("headline.news.stepsDown", ["node": names])
+            l10n.say("headline.grantsVote", "voter" => names, "node" => candidate, "term" => term)
+        case .victory(let term): l10n.say("headline.news.leads", "node" => names, "term" => term)
+        case .stepDown: l10n.say("headline.news.stepsDown", "node" => names)
         case .commit(let range):
-            l10n.say("headline.news.commits", ["node": names, "entries": l10n.entries(range)])
-        case .crash where areSeveral: l10n.say("playback.crash", ["nodes": names])
-        case .crash: l10n.say("headline.news.crashed", ["node": names])
-        case .restart: l10n.say("playback.restart", count: nodes.count, ["nodes": names])
+            l10n.say("headline.news.commits", "node" => names, "entries" => l10n.entries(range))
+        case .crash where areSeveral: l10n.say("playback.crash", "nodes" => names)
+        case .crash: l10n.say("headline.news.crashed", "node" => names)
+        case .restart: l10n.say("playback.restart", count: nodes.count, "nodes" => names)
         }
     }
 

@@ -1,3 +1,4 @@
+import Localization
 import RaftSim
 import TerminalUI
 
@@ -72,29 +73,29 @@ package struct CommentaryFormatter: Localizing {
     private func sentenceWithoutIndex(_ main: MainEvent, in world: Simulation) -> String? {
         let event: Event = main.event
         if main.isOneOfManyCommits(in: world) {
-            return say("playback.commits", ["node": event.node])
+            return say("playback.commits", "node" => event.node)
         }
         guard world.workload != nil else { return nil }
         if case .fact(.requestSkipped) = event.kind {
-            return say("playback.skips", ["node": event.node])
+            return say("playback.skips", "node" => event.node)
         }
-        if event.deletion != nil { return say("playback.deletesSome", ["node": event.node]) }
-        if event.news.topic == .heldBack { return say("playback.holdsBack", ["node": event.node]) }
+        if event.deletion != nil { return say("playback.deletesSome", "node" => event.node) }
+        if event.news.topic == .heldBack { return say("playback.holdsBack", "node" => event.node) }
         if event.news.topic == .refusesChange {
-            return say("playback.refusesChange", ["node": event.node])
+            return say("playback.refusesChange", "node" => event.node)
         }
         if case .fact(.snapshot(.snapshotIgnored)) = event.kind {
-            return say("playback.ignoresSnapshot", ["node": event.node])
+            return say("playback.ignoresSnapshot", "node" => event.node)
         }
         if let leader = event.acceptedAppend?.leader {
-            return say("playback.accepts", ["node": event.node, "leader": leader])
+            return say("playback.accepts", "node" => event.node, "leader" => leader)
         }
         guard event.milestone == .appliedByFollowers, let request = world.userRequest(of: event)
         else { return nil }
         let command: String = UserRequestFormatter(request, l10n).subject
         return say(
             "ending.followersApplied", count: main.nodes.count,
-            ["nodes": l10n.names(main.nodes, most: 3), "command": command])
+            "nodes" => l10n.names(main.nodes, most: 3), "command" => command)
     }
 
     /// Nil if History's sentence will do.
@@ -107,39 +108,37 @@ package struct CommentaryFormatter: Localizing {
         if let leader = main.event.rejectedAppend?.leader {
             return say(
                 "playback.rejects",
-                ["node": node, "leader": leader, "kind": l10n.name(MessageKind.append)])
+                "node" => node, "leader" => leader, "kind" => l10n.name(MessageKind.append))
         }
         if let entries = main.event.deletion?.entries {
             return say(
                 "playback.deletes", count: entries.count,
-                ["node": node, "index": entries.upperBound])
+                "node" => node, "index" => entries.upperBound)
         }
         switch main.event.kind {
         // The rivals may have started too closely together to be told.
         case .termLost(let term, let tally) where tally.isFinal:
-            return say(tally.isSplit ? "playback.splitVote" : "playback.termLost", ["term": term])
+            return say(tally.isSplit ? "playback.splitVote" : "playback.termLost", "term" => term)
         case .order(.broke(let bug)) where main.nodes.count > 1:
-            return say("playback.haveBug", ["nodes": l10n.names(main.nodes), "bug": bug.name])
+            return say("playback.haveBug", "nodes" => l10n.names(main.nodes), "bug" => bug.name)
         case .order(.mended(let bug)) where main.nodes.count > 1:
-            return say("playback.loseBug", ["nodes": l10n.names(main.nodes), "bug": bug.name])
-        case .client(.answered(_, .notLeader)): return say("playback.notLeader", ["node": node])
+            return say("playback.loseBug", "nodes" => l10n.names(main.nodes), "bug" => bug.name)
+        case .client(.answered(_, .notLeader)): return say("playback.notLeader", "node" => node)
         case .loop(.applied) where main.event.milestone == .appliedByFollowers:
             return world.entry(of: main.event).map {
                 say(
                     "playback.applied", count: main.nodes.count,
-                    [
-                        "nodes": l10n.names(main.nodes, most: Deed.mostNames),
-                        "index": $0.position.index,
-                    ])
+                    "nodes" => l10n.names(main.nodes, most: Deed.mostNames),
+                    "index" => $0.position.index)
             }
         case .client(.answered(_, .forwarded(let leader))):
-            return say("playback.forwards", ["node": node, "leader": leader])
+            return say("playback.forwards", "node" => node, "leader" => leader)
         case .client(.answered(_, .result)):
             guard let request = world.userRequest(of: main.event), !request.hasValue else {
                 return nil
             }
             let command: String = UserRequestFormatter(request, l10n).subject
-            return say("playback.confirmsWrite", ["node": node, "command": command])
+            return say("playback.confirmsWrite", "node" => node, "command" => command)
         case .order(.proposed), .cluster(.readAsked), .client(.clientSent), .fact(.read(.queued)):
             let requests: [UserRequest] = world.requests(sentWith: main.surroundings[0])
             return requests.isEmpty ? nil : UserRequestFormatter.sending(requests, l10n)

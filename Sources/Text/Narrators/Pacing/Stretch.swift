@@ -64,7 +64,7 @@ package struct Stretch: Sendable {
         self.finder = finder
         lastMove = history.moves
         reached = history.world.now
-        inFlight = Set(history.world.network.flights.map(\.number))
+        inFlight = Set(history.world.network.flights.map { $0.number })
         if let caption = settings.caption {
             plan(toCaptionAt: caption, in: history)
         } else if !settings.isBlind {
@@ -88,7 +88,7 @@ package struct Stretch: Sendable {
         // By then, every message has arrived, and every election timer has run out.
         let options: Options = history.world.options
         let lastArrival: VirtualTime =
-            history.world.network.flights.map(\.arrivesAt).max() ?? reached
+            history.world.network.flights.map { $0.arrivesAt }.max() ?? reached
         let horizon: VirtualTime = lastArrival + options.tick * (2 * options.election)
         let enough: Int = max(history.tipMoves, lastMove + Self.lookAhead.lowerBound)
         var time: VirtualTime = reached

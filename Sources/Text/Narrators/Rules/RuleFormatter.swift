@@ -10,7 +10,7 @@ package struct RuleFormatter: Localizing {
     /// The number of the log line that shows the finding, and the hints on its rule.
     /// - Parameter isQuoted: whether that log line is already shown.
     package func hints(on finding: ObservedMisstep, isQuoted: Bool = false) -> [String] {
-        (isQuoted || finding.line == 0 ? [] : [say("seen.inLine", ["line": finding.line])])
+        (isQuoted || finding.line == 0 ? [] : [say("seen.inLine", "line" => finding.line)])
             + (finding.violatedRule.map(hints) ?? [])
     }
 
@@ -25,7 +25,7 @@ package struct RuleFormatter: Localizing {
     /// The full source, including the line of Figure 2, for people who implement Raft.
     private func fullSource(_ rule: Rule) -> String {
         // It is cut at its punctuation, which must therefore not be typeset.
-        l10n.catalog.quoting(.member(rule.name, of: "ruleSource"), [:])
+        l10n.catalog.quoting(.member(rule.name, of: "ruleSource"))
     }
 
     /// The rule followed by its source.
@@ -36,19 +36,19 @@ package struct RuleFormatter: Localizing {
     /// Points to the lesson that shows the rule at work, and to the bug that breaks it.
     package func hints(on rule: Rule) -> [String] {
         [
-            rule.row.lesson.map { say("explain.lesson", ["name": $0]) },
+            rule.row.lesson.map { say("explain.lesson", "name" => $0) },
             l10n.source.isAttached
-                ? nil : rule.row.bug.map { say("explain.looksLike", ["bug": $0.name]) },
-        ].compactMap(\.self)
+                ? nil : rule.row.bug.map { say("explain.looksLike", "bug" => $0.name) },
+        ].compactMap { $0 }
     }
 
     /// Names the injected bug that caused a violation, and says what it does.
     package func injectedBug(_ bug: Bug) -> String {
-        say("why.planted", ["bug": bug.name, "deed": summary(bug)])
+        say("why.planted", "bug" => bug.name, "deed" => summary(bug))
     }
 
     /// What an injected bug does, in one sentence.
     package func summary(_ bug: Bug) -> String {
-        say(.member(String(describing: bug), of: "bug"))
+        say(.member(bug.description, of: "bug"))
     }
 }

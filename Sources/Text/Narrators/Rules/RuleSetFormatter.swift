@@ -1,3 +1,4 @@
+import Localization
 import RaftSim
 
 /// Names and describes the rule sets.
@@ -7,7 +8,7 @@ package struct RuleSetFormatter: Localizing {
     package init(_ l10n: Localizer) { self.l10n = l10n }
 
     /// "paper rules".
-    package func name(_ rules: RuleSet) -> String { say("ruleSet.name", ["name": rules.rawValue]) }
+    package func name(_ rules: RuleSet) -> String { say("ruleSet.name", "name" => rules.rawValue) }
 
     /// The name, and which Raft that is.
     package func summary(_ rules: RuleSet) -> String {

@@ -1,3 +1,4 @@
+import Localization
 import RaftSim
 
 /// The words for one snapshot attempt, in every view. A snapshot is generated, sent, received,
@@ -29,7 +30,7 @@ package struct SnapshotFormatter: Localizing {
 
     /// `snapshot 1–44`.
     package var name: String {
-        attempt.position.map { say("grid.snapshot", ["range": l10n.range(1, $0.index)]) }
+        attempt.position.map { say("grid.snapshot", "range" => l10n.range(1, $0.index)) }
             ?? say("snapshot.label.unnamed")
     }
 
@@ -38,13 +39,13 @@ package struct SnapshotFormatter: Localizing {
         if let failure = attempt.failure { return labels(failure) }
         if attempt.stage == .sending, let stall = progress.stall { return labels(stall) }
         return switch namedStage {
-        case .installing where attempt.loadsFirst: forms("snapshot.label.loading", ["name": name])
-        case .received: forms("snapshot.label.received", ["name": name])
-        case .installing: forms("snapshot.label.installing", ["name": name])
-        case .halfInstalled: forms("snapshot.label.halfInstalled", ["name": name])
-        case .installed: forms("snapshot.label.installed", ["name": name])
-        case .loaded: forms("snapshot.label.loaded", ["name": name])
-        default: forms("snapshot.label.from", ["name": name, "sender": sender])
+        case .installing where attempt.loadsFirst: forms("snapshot.label.loading", "name" => name)
+        case .received: forms("snapshot.label.received", "name" => name)
+        case .installing: forms("snapshot.label.installing", "name" => name)
+        case .halfInstalled: forms("snapshot.label.halfInstalled", "name" => name)
+        case .installed: forms("snapshot.label.installed", "name" => name)
+        case .loaded: forms("snapshot.label.loaded", "name" => name)
+        default: forms("snapshot.label.from", "name" => name, "sender" => sender)
         }
     }
 
@@ -57,21 +58,21 @@ package struct SnapshotFormatter: Localizing {
     package var restartLabels: [String] {
         guard let setback = attempt.setback else { return [] }
         let reason: String = reason(setback.failure, sender: setback.sender)
-        return forms("snapshot.startedOver", ["reason": reason]).suffix(1)
+        return forms("snapshot.startedOver", "reason" => reason).suffix(1)
             + forms("snapshot.label.startedOver")
     }
 
     /// How many chunks have arrived; empty if it travels as one message.
     package var chunkCounts: [String] {
         guard let count = attempt.chunkCount else { return [] }
-        return forms("grid.chunks", ["received": progress.receivedChunks, "chunks": count])
+        return forms("grid.chunks", "received" => progress.receivedChunks, "chunks" => count)
     }
 
     private func labels(_ failure: SnapshotAttempt.Failure) -> [String] {
         switch failure {
-        case .senderCrashed: forms("snapshot.label.senderCrashed", ["sender": sender])
+        case .senderCrashed: forms("snapshot.label.senderCrashed", "sender" => sender)
         case .receiverCrashed: forms("snapshot.label.receiverCrashed")
-        case .gaveUp: forms("snapshot.label.gaveUp", ["sender": sender])
+        case .gaveUp: forms("snapshot.label.gaveUp", "sender" => sender)
         case .lost: forms("snapshot.label.lost")
         case .staleTerm: forms("snapshot.label.staleTerm")
         case .refused(.notMember): forms("snapshot.label.notMember")
@@ -82,8 +83,8 @@ package struct SnapshotFormatter: Localizing {
     private func labels(_ stall: SnapshotProgress.Stall) -> [String] {
         switch stall {
         case .down where hasLostChunksInCrash: forms("snapshot.label.chunksLostInCrash")
-        case .down(let node): forms("snapshot.label.down", ["node": node])
-        case .frozen(let node): forms("snapshot.label.frozen", ["node": node])
+        case .down(let node): forms("snapshot.label.down", "node" => node)
+        case .frozen(let node): forms("snapshot.label.frozen", "node" => node)
         case .diskFull: forms("snapshot.label.diskFull")
         case .linkCut: forms("snapshot.label.linkCut")
         case .held: forms("snapshot.label.held")
@@ -105,32 +106,33 @@ package struct SnapshotFormatter: Localizing {
 
     package var status: String {
         if attempt.failure?.isIgnored == true {
-            return say("snapshot.ignored", ["sender": sender, "receiver": receiver])
+            return say("snapshot.ignored", "sender" => sender, "receiver" => receiver)
         }
         if attempt.failure != nil {
-            return say("snapshot.failed", ["sender": sender, "receiver": receiver, "at": tally])
+            return say("snapshot.failed", "sender" => sender, "receiver" => receiver, "at" => tally)
         }
         if progress.stall != nil {
-            return say("snapshot.stalled", ["sender": sender, "receiver": receiver, "at": tally])
+            return say(
+                "snapshot.stalled", "sender" => sender, "receiver" => receiver, "at" => tally)
         }
         return switch namedStage {
-        case .wanted: say("snapshot.wanted", ["sender": sender, "receiver": receiver])
-        case .generating: say("snapshot.generating", ["sender": sender, "receiver": receiver])
-        case .generated: say("snapshot.generated", ["sender": sender, "receiver": receiver])
-        case .chosen: say("snapshot.chosen", ["sender": sender, "receiver": receiver])
+        case .wanted: say("snapshot.wanted", "sender" => sender, "receiver" => receiver)
+        case .generating: say("snapshot.generating", "sender" => sender, "receiver" => receiver)
+        case .generated: say("snapshot.generated", "sender" => sender, "receiver" => receiver)
+        case .chosen: say("snapshot.chosen", "sender" => sender, "receiver" => receiver)
         case .sending
         where !progress.outlivesSender && (progress.receivedChunks == 0 || isAlreadyThere):
-            say("snapshot.sending", ["sender": sender, "receiver": receiver])
+            say("snapshot.sending", "sender" => sender, "receiver" => receiver)
         case .sending:
-            say("snapshot.receiving", ["sender": sender, "receiver": receiver, "at": tally])
-        case .received: say("snapshot.received", ["sender": sender, "receiver": receiver])
+            say("snapshot.receiving", "sender" => sender, "receiver" => receiver, "at" => tally)
+        case .received: say("snapshot.received", "sender" => sender, "receiver" => receiver)
         case .installing where attempt.loadsFirst:
-            say("snapshot.loading", ["sender": sender, "receiver": receiver])
-        case .installing: say("snapshot.installing", ["sender": sender, "receiver": receiver])
+            say("snapshot.loading", "sender" => sender, "receiver" => receiver)
+        case .installing: say("snapshot.installing", "sender" => sender, "receiver" => receiver)
         case .halfInstalled:
-            say("snapshot.halfInstalled", ["sender": sender, "receiver": receiver])
-        case .installed: say("snapshot.installed", ["sender": sender, "receiver": receiver])
-        case .loaded: say("snapshot.loaded", ["sender": sender, "receiver": receiver])
+            say("snapshot.halfInstalled", "sender" => sender, "receiver" => receiver)
+        case .installed: say("snapshot.installed", "sender" => sender, "receiver" => receiver)
+        case .loaded: say("snapshot.loaded", "sender" => sender, "receiver" => receiver)
         }
     }
 
@@ -143,7 +145,7 @@ package struct SnapshotFormatter: Localizing {
         guard attempt.stage == .sending, !isAlreadyThere, let count = attempt.chunkCount else {
             return ""
         }
-        return say("snapshot.tally", count: count, ["received": progress.receivedChunks])
+        return say("snapshot.tally", count: count, "received" => progress.receivedChunks)
     }
 
     /// Why it has failed or is stalled.
@@ -154,24 +156,24 @@ package struct SnapshotFormatter: Localizing {
     /// Why it began again from the first chunk.
     package var restart: String? {
         attempt.setback.map {
-            say("snapshot.startedOver", ["reason": reason($0.failure, sender: $0.sender)])
+            say("snapshot.startedOver", "reason" => reason($0.failure, sender: $0.sender))
         }
     }
 
     private func remark(_ data: DataFormatter) -> String? {
         switch attempt.stage {
         case .wanted, .generating, .chosen:
-            attempt.neededIndex.map { say("snapshot.cause", ["sender": sender, "index": $0]) }
+            attempt.neededIndex.map { say("snapshot.cause", "sender" => sender, "index" => $0) }
         case .generated:
-            attempt.position.map { say("snapshot.isCopy", ["sender": sender, "index": $0.index]) }
+            attempt.position.map { say("snapshot.isCopy", "sender" => sender, "index" => $0.index) }
         case .sending where isAlreadyThere: restart
         case .sending:
-            restart ?? attempt.position.map { say("snapshot.unusable", ["index": $0.index]) }
+            restart ?? attempt.position.map { say("snapshot.unusable", "index" => $0.index) }
         case .received: nil
         case .installing where attempt.loadsFirst: say("snapshot.loopWaits")
         case .halfInstalled where attempt.loadsFirst: newData(data)
         case .loaded where attempt.loadsFirst: nil
-        case .installing: attempt.position.map { say("snapshot.replacesLog", ["index": $0.index]) }
+        case .installing: attempt.position.map { say("snapshot.replacesLog", "index" => $0.index) }
         case .halfInstalled: say("snapshot.logIsOld")
         case .installed: attempt.formerData.map { _ in say("snapshot.dataIsOld") }
         case .loaded: newData(data)
@@ -179,18 +181,19 @@ package struct SnapshotFormatter: Localizing {
     }
 
     private func newData(_ data: DataFormatter) -> String? {
-        attempt.data.map { say("snapshot.brought", ["data": data.phrase($0)]) }
+        attempt.data.map { say("snapshot.brought", "data" => data.phrase($0)) }
     }
 
     private func reason(_ failure: SnapshotAttempt.Failure, sender: NodeID) -> String {
         switch failure {
-        case .senderCrashed: say("snapshot.reason.senderCrashed", ["sender": sender])
-        case .receiverCrashed: say("snapshot.reason.receiverCrashed", ["receiver": receiver])
-        case .gaveUp: say("snapshot.reason.gaveUp", ["sender": sender, "receiver": receiver])
-        case .lost: say("snapshot.reason.lost", ["sender": sender])
-        case .staleTerm: say("snapshot.reason.staleTerm", ["sender": sender, "receiver": receiver])
+        case .senderCrashed: say("snapshot.reason.senderCrashed", "sender" => sender)
+        case .receiverCrashed: say("snapshot.reason.receiverCrashed", "receiver" => receiver)
+        case .gaveUp: say("snapshot.reason.gaveUp", "sender" => sender, "receiver" => receiver)
+        case .lost: say("snapshot.reason.lost", "sender" => sender)
+        case .staleTerm:
+            say("snapshot.reason.staleTerm", "sender" => sender, "receiver" => receiver)
         case .refused(.notNewer), .refused(.logHasIt):
-            say("snapshot.reason.notNeeded", ["receiver": receiver])
+            say("snapshot.reason.notNeeded", "receiver" => receiver)
         case .refused(.notMember): say("fact.snapshot.notMember")
         case .refused(.notFollower): say("fact.snapshot.notFollower")
         }
@@ -199,13 +202,13 @@ package struct SnapshotFormatter: Localizing {
     private func reason(_ stall: SnapshotProgress.Stall) -> String {
         switch stall {
         case .down(let node) where hasLostChunksInCrash:
-            say("snapshot.reason.chunksLost", ["node": node])
-        case .down(let node): say("snapshot.reason.down", ["node": node])
-        case .frozen(let node): say("snapshot.reason.frozen", ["node": node])
-        case .diskFull(let node): say("snapshot.reason.diskFull", ["node": node])
-        case .linkCut: say("snapshot.reason.linkCut", ["sender": sender, "receiver": receiver])
+            say("snapshot.reason.chunksLost", "node" => node)
+        case .down(let node): say("snapshot.reason.down", "node" => node)
+        case .frozen(let node): say("snapshot.reason.frozen", "node" => node)
+        case .diskFull(let node): say("snapshot.reason.diskFull", "node" => node)
+        case .linkCut: say("snapshot.reason.linkCut", "sender" => sender, "receiver" => receiver)
         case .held: say("snapshot.reason.held")
-        case .silence: say("snapshot.reason.silence", ["sender": sender, "receiver": receiver])
+        case .silence: say("snapshot.reason.silence", "sender" => sender, "receiver" => receiver)
         }
     }
 }

@@ -1,3 +1,4 @@
+import Localization
 import RaftSim
 
 /// The words for a request of the user, and for its ending.
@@ -15,19 +16,19 @@ package struct UserRequestFormatter: Localizing {
         let client: String = request.client?.description ?? say("ending.label.client")
         return switch request.outcome {
         case .waiting(let count) where count > 1 && request.waitsAmongWrites:
-            forms("ending.label.writesWait", ["count": count])
+            forms("ending.label.writesWait", "count" => count)
         case .waiting(let count):
-            forms("ending.label.waits", count: count, ["client": client, "command": command])
-        case .unknown: forms("ending.label.unknown", ["command": command])
+            forms("ending.label.waits", count: count, "client" => client, "command" => command)
+        case .unknown: forms("ending.label.unknown", "command" => command)
         case .forwarded(let leader):
-            forms("ending.label.forwarded", ["command": command, "leader": leader])
+            forms("ending.label.forwarded", "command" => command, "leader" => leader)
         // The name of that error means nothing outside TinyKV's code.
         case .refusal(.staleCommand) where l10n.wording != .tinykv:
-            forms("ending.label.unconfirmed", ["command": command])
+            forms("ending.label.unconfirmed", "command" => command)
         case .refusal(.staleCommand):
-            forms("ending.label.stale", ["command": command, "reply": reply])
+            forms("ending.label.stale", "command" => command, "reply" => reply)
         case .success, .refusal, .reported:
-            forms("ending.label.reply", ["command": command, "client": client, "reply": reply])
+            forms("ending.label.reply", "command" => command, "client" => client, "reply" => reply)
         }
     }
 
@@ -38,15 +39,16 @@ package struct UserRequestFormatter: Localizing {
             return Headline(text: labels[0])
         case .unknown:
             return Headline(
-                text: say("ending.noReply", ["node": node, "command": subject]),
+                text: say("ending.noReply", "node" => node, "command" => subject),
                 more: say("ending.isUnknown"))
         case .forwarded(let leader):
             return Headline(
-                text: say("ending.forwards", ["node": node, "command": subject, "leader": leader]),
+                text: say(
+                    "ending.forwards", "node" => node, "command" => subject, "leader" => leader),
                 more: say("ending.isUnknown"))
         case .success, .refusal, .reported:
             return Headline(
-                text: say("ending.replies", ["node": node, "command": subject, "reply": reply]),
+                text: say("ending.replies", "node" => node, "command" => subject, "reply" => reply),
                 more: meaning)
         }
     }
@@ -55,21 +57,21 @@ package struct UserRequestFormatter: Localizing {
     static func sending(_ requests: [UserRequest], _ l10n: Localizer) -> String {
         let node: NodeID = requests[0].node
         guard requests.count == 1 else {
-            return l10n.say("event.commandsProposed", ["count": requests.count, "node": node])
+            return l10n.say("event.commandsProposed", "count" => requests.count, "node" => node)
         }
         if case .payload(let payload) = requests[0].command,
             let put = CommandFormatter(l10n).assignment(payload)
         {
             return l10n.say(
-                "event.putProposed", ["key": put.key, "value": put.value, "node": node])
+                "event.putProposed", "key" => put.key, "value" => put.value, "node" => node)
         }
         let command: String = UserRequestFormatter(requests[0], l10n).command
-        return l10n.say("headline.sends", ["command": command, "node": node])
+        return l10n.say("headline.sends", "command" => command, "node" => node)
     }
 
     /// What a read has returned, as a row of History.
     var result: String {
-        say("ending.returns", ["node": request.node, "command": command, "reply": reply])
+        say("ending.returns", "node" => request.node, "command" => command, "reply" => reply)
     }
 
     /// The most characters of a command or a value, which the user may make arbitrarily long.
@@ -81,7 +83,7 @@ package struct UserRequestFormatter: Localizing {
 
     /// How a headline names it. The last command of a burst stands for all of them.
     var subject: String {
-        request.burstSize > 1 ? say("ending.lastOfBurst", ["count": request.burstSize]) : command
+        request.burstSize > 1 ? say("ending.lastOfBurst", "count" => request.burstSize) : command
     }
 
     package var command: String {
@@ -111,7 +113,7 @@ package struct UserRequestFormatter: Localizing {
         // The entry may survive on other nodes.
         case .refusal(.staleCommand): say("ending.isUnknown")
         case .refusal(.notLeader(let hint)) where hint != .none:
-            say("ending.namesLeader", ["leader": hint])
+            say("ending.namesLeader", "leader" => hint)
         default: ""
         }
     }

@@ -40,7 +40,7 @@ extension History {
             finder.read(events)
             reached = events.last?.time ?? reached
             if events.contains(where: { $0.isActivity(under: rules) }) {
-                hasChange = hasChange || events.contains(where: \.changesNode)
+                hasChange = hasChange || events.contains { $0.changesNode }
                 lastActivity = max(lastActivity, reached)
             }
             isIdle = reached > lastActivity + idleSpan && finder.undecided == nil

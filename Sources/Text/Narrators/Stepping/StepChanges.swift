@@ -10,7 +10,7 @@ package struct StepChanges: Sendable {
     /// Records the simulation as it is before a step.
     package init(before world: Simulation) {
         before = world.states
-        wasFrozen = world.nodes.map(\.isFrozen)
+        wasFrozen = world.nodes.map { $0.isFrozen }
         lastMessage = world.network.sentCount
     }
 
@@ -25,7 +25,7 @@ package struct StepChanges: Sendable {
 
     /// Whether a node changed its role, or was frozen or thawed.
     package func didChangeRole(of now: NodeState, isFrozen: Bool) -> Bool {
-        didChange(\.role, of: now)
+        didChange({ $0.role }, of: now)
             || wasFrozen.indices.contains(now.id.arrayIndex)
                 && wasFrozen[now.id.arrayIndex] != isFrozen
     }

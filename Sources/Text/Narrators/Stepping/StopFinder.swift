@@ -95,7 +95,7 @@ package struct StopFinder: Sendable {
         if let campaign {
             // This is the campaign's stop only if it never sends a request, as after a crash.
             lastChange = StepStop(moves: moves, event: campaign)
-        } else if let change, !move.contains(where: \.isAftermathOfElection) {
+        } else if let change, !move.contains(where: { $0.isAftermathOfElection }) {
             lastChange = StepStop(moves: moves, event: change, isLastChange: true)
         }
     }

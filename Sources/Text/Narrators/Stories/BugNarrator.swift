@@ -17,7 +17,7 @@ package struct BugNarrator: Localizing {
 
     func text(_ bug: Bug, _ text: BugText) -> String? {
         l10n.catalog.text(
-            .member("\(String(describing: bug)).\(text.rawValue)", of: "tale.about"))
+            .member("\(bug).\(text.rawValue)", of: "tale.about"))
     }
 
     /// What a correct node does and what each bug does instead. Each text starts a page.
@@ -26,10 +26,10 @@ package struct BugNarrator: Localizing {
             let usual = (rules == .paper ? text(bug, .usualInPaper) : nil) ?? text(bug, .usual)
             let fault = text(bug, .fault) ?? ""
             return [
-                say("tale.usual", ["text": usual ?? ""]),
+                say("tale.usual", "text" => usual ?? ""),
                 bugs.count == 1
-                    ? say("tale.fault", ["deed": fault])
-                    : say("tale.namedFault", ["name": bug.name, "deed": fault]),
+                    ? say("tale.fault", "deed" => fault)
+                    : say("tale.namedFault", "name" => bug.name, "deed" => fault),
             ]
         }
     }
@@ -49,17 +49,17 @@ package struct BugNarrator: Localizing {
     func blame(_ bug: Bug?, on culprit: NodeID?, adding sentence: String?) -> String {
         let blame = bug.map { bug in
             let how = say(
-                .member("\(String(describing: bug)).\(BugText.how)", of: "tale.about"),
-                ["node": culprit.map(l10n.name) ?? say("tale.someNode")])
-            return say("tale.strikesHow", ["how": how])
+                .member("\(bug).\(BugText.how.rawValue)", of: "tale.about"),
+                "node" => culprit.map(l10n.name) ?? say("tale.someNode"))
+            return say("tale.strikesHow", "how" => how)
         }
-        return [blame ?? say("tale.strikes"), sentence].compactMap(\.self).joined(separator: " ")
+        return [blame ?? say("tale.strikes"), sentence].compactMap { $0 }.joined(separator: " ")
     }
 
     private func conditional(_ single: StoryMoment.NodeAction) -> String {
         let phrase = MessageKey(stringLiteral: "tale.would.\(single.action.name)")
         guard l10n.catalog.placeholders(of: phrase) != nil else {
-            return say("tale.withoutBug", ["sentence": single.text])
+            return say("tale.withoutBug", "sentence" => single.text)
         }
         return say(phrase, count: nil, single.action.values)
     }
@@ -71,27 +71,28 @@ package struct BugNarrator: Localizing {
             return violation.map { [invariantStatement(of: $0), furtherReading(on: $0.rule)] } ?? []
         }
         return [
-            say("tale.harm", ["text": text(bug, .harm) ?? ""]),
-            say("tale.brokenRule", ["rule": text(bug, .rule) ?? ""]),
+            say("tale.harm", "text" => text(bug, .harm) ?? ""),
+            say("tale.brokenRule", "rule" => text(bug, .rule) ?? ""),
         ]
     }
 
     func invariantStatement(of violation: Violation) -> String {
         let promise = say(.member("\(violation.invariant)", of: "tale.promise"))
-        return say("tale.check", ["invariant": l10n.name(violation.invariant), "promise": promise])
+        return say(
+            "tale.check", "invariant" => l10n.name(violation.invariant), "promise" => promise)
     }
 
     /// A rule's first source, spelled out for readers who do not know the abbreviations.
     private func furtherReading(on rule: Rule) -> String {
         let location = RuleFormatter(l10n).source(rule).prefix { $0 != "," && $0 != ":" }
         if location.hasPrefix("D §") {
-            return say("tale.dissertation", ["place": location.dropFirst(2)])
+            return say("tale.dissertation", "place" => location.dropFirst(2))
         }
         if location.hasPrefix("TinyKV ") {
-            return say("tale.course", ["place": location.dropFirst("TinyKV ".count)])
+            return say("tale.course", "place" => location.dropFirst("TinyKV ".count))
         }
         return location.hasPrefix("etcd")
-            ? say("tale.etcd") : say("tale.paper", ["place": location])
+            ? say("tale.etcd") : say("tale.paper", "place" => location)
     }
 }
 

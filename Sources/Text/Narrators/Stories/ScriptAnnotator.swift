@@ -50,7 +50,7 @@ package struct ScriptAnnotator {
 
     /// The commands with their sentences.
     package var lines: [Command] {
-        let byCue = Dictionary(grouping: sentences, by: \.cue)
+        let byCue = Dictionary(grouping: sentences, by: { $0.cue })
         var pages = StoryPaginator()
         for (index, cue) in cues.enumerated() {
             switch cue {
@@ -78,7 +78,7 @@ package struct ScriptAnnotator {
             compare(&moments, and: events, of: command, from: before, to: after, access)
             let order = StoryNarrator(l10n, context: context, access).part(
                 ordering: command, in: before)
-            for var part in [order].compactMap(\.self) + moments.flatMap(\.parts) {
+            for var part in [order].compactMap({ $0 }) + moments.flatMap({ $0.parts }) {
                 part.cue = cues.count
                 parts.append(part)
             }

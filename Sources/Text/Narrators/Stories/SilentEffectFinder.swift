@@ -42,14 +42,14 @@ struct SilentEffectFinder: Localizing {
             where own.name == usual.name && own.value != usual.value && !own.value.isEmpty {
                 let sentence = say(
                     .member(own.name, of: "tale.damage"),
-                    ["node": node.id, "value": own.value, "usual": usual.value])
+                    "node" => node.id, "value" => own.value, "usual" => usual.value)
                 return effect(sentence)
             }
             let counts = [node, twin].map {
                 $0.peer(access).disk.keyValue.durable.data.sessions.all.count
             }
             if counts[0] < counts[1] {
-                return effect(say("tale.damage.sessions", ["node": node.id]))
+                return effect(say("tale.damage.sessions", "node" => node.id))
             }
         }
         return nil
@@ -63,7 +63,7 @@ struct SilentEffectFinder: Localizing {
         let stable = Position(index: log.stable, term: log.entries.term(at: log.stable) ?? 0)
         let isMistaken = raft.entries.term(at: stable.index).map { $0 != stable.term } ?? false
         let mistaken =
-            isMistaken ? say("tale.place", ["index": stable.index, "term": stable.term]) : ""
+            isMistaken ? say("tale.place", "index" => stable.index, "term" => stable.term) : ""
         let leftovers = raft.orphans.first.map {
             phrases.entries($0.index, $0.index + raft.orphans.count - 1)
         }

@@ -4,7 +4,7 @@ import RaftSim
 /// Something that a node does; nodes that do the same at once share a sentence.
 struct StoryAction {
     let name: String
-    let values: [MessageArguments.Element]
+    let values: [MessageArgument]
     /// Whether this action is left out unless a bug shows in it.
     let isAside: Bool
     /// The key for comparing two runs, if the sentence has details that may differ incidentally.
@@ -12,7 +12,7 @@ struct StoryAction {
     let claim: StoryClaim
 
     init(
-        _ name: String, _ values: MessageArguments = [:], isAside: Bool = false,
+        _ name: String, _ values: [MessageArgument] = [], isAside: Bool = false,
         gist: String? = nil,
         claim: StoryClaim = .other
     ) {

@@ -12,7 +12,7 @@ struct StoryActionBuilder: Localizing {
     private func plainAction(_ event: Event) -> StoryAction? {
         guard event.kind.reusesHistorySentence else { return nil }
         let text = EventNarrator(l10n).sentence(event)
-        return StoryAction("plain", ["text": text.capitalizedFirst])
+        return StoryAction("plain", ["text" => text.capitalizedFirst])
     }
 
     /// - Parameter world: the world after the event's step.
@@ -41,20 +41,20 @@ struct StoryActionBuilder: Localizing {
             let message =
                 context.append.map { phrases.message($0, context) } ?? phrases.message(kind)
             return StoryAction(
-                "lost", ["message": message, "other": from], isAside: context.isStory && isIdle,
+                "lost", ["message" => message, "other" => from], isAside: context.isStory && isIdle,
                 gist: "\(kind) \(from)", claim: .loss)
         case .network(.delivered(let number, let kind, let from))
         where context.late.contains(number):
             let message =
                 context.append.map { phrases.message($0, context) } ?? phrases.message(kind)
-            return StoryAction("arrivesLate", ["message": message, "other": from])
+            return StoryAction("arrivesLate", ["message" => message, "other" => from])
         case .fact(.membership(.configurationAdopted(let voters, let old, _, _, _))):
             let isLeader = world.node(event.node)?.peer(access).raft.role == .leader
             return StoryAction(
                 old.isEmpty ? "counts" : "countsBoth",
                 [
-                    "voters": l10n.series(voters), "old": l10n.series(old),
-                    "clause": phrases.clause(voters: voters),
+                    "voters" => l10n.series(voters), "old" => l10n.series(old),
+                    "clause" => phrases.clause(voters: voters),
                 ],
                 isAside: !isLeader && context.isInBackground(event.node))
         default: return action(keepingUp: event, in: world)
@@ -72,7 +72,7 @@ struct StoryActionBuilder: Localizing {
                 let isEmpty = context.append?.entries.isEmpty != false
                 return StoryAction(
                     last.index == 0 ? "takesNothingAtAll" : isEmpty ? "takesNothing" : "takesKnown",
-                    ["other": leader, "index": last.index],
+                    ["other" => leader, "index" => last.index],
                     isAside: !(isBlamed && context.isAbout(.matchIsDurable)))
             }
             let first = last.index - count + 1
@@ -88,14 +88,14 @@ struct StoryActionBuilder: Localizing {
                 default: "takes"
                 }
             return StoryAction(
-                name, ["entries": entries, "other": leader],
+                name, ["entries" => entries, "other" => leader],
                 isAside: isBeside || isInBackground && !isBlamed && !context.isAboutLogs,
                 claim: .copy(through: last))
         case .fact(.follower(.commitLearned(let from, let to, let leaderCommit, _, let leader, _)))
         where to > from:
             let entries = phrases.entries(from + 1, to, of: log, context)
             return StoryAction(
-                "learns", ["entries": entries, "other": leader, "index": leaderCommit],
+                "learns", ["entries" => entries, "other" => leader, "index" => leaderCommit],
                 isAside: isInBackground
                     || !(context.isAbout(.stateMachineSafety)
                         || context.decidesAnswer(from + 1, to)),
@@ -109,7 +109,7 @@ struct StoryActionBuilder: Localizing {
             let isStored = context.isStory && context.isAbout(.recoverable)
             return StoryAction(
                 showsData ? "appliesData" : "applies",
-                ["entries": entries, "data": phrases.contents(of: peer.machine.data)],
+                ["entries" => entries, "data" => phrases.contents(of: peer.machine.data)],
                 isAside: isInBackground
                     || !(showsData || isStored || context.decidesAnswer(from, to)),
                 gist: "\(from) \(to)")
@@ -128,19 +128,19 @@ struct StoryActionBuilder: Localizing {
             let stored = node.peer(access).disk.raft.durable.entries
             return StoryAction(
                 "hasWritten",
-                ["entries": phrases.entries(last - count + 1, last, of: stored, context)],
+                ["entries" => phrases.entries(last - count + 1, last, of: stored, context)],
                 isAside: context.isStory && !world.options.async && world.options.writes == 1)
         case .store(.stepped(let count)) where count > 1 && isSlow:
             return StoryAction("catchesUp", isAside: isInBackground, claim: .backlog)
         case .store(.truncated(let index)):
             let isFollower = node.peer(access).raft.role != .leader
             return StoryAction(
-                "truncates", ["entries": phrases.entries(upTo: index)],
+                "truncates", ["entries" => phrases.entries(upTo: index)],
                 isAside: isFollower && isInBackground)
         case .store(.logDeleted(let from, let through)):
             let last = max(from, min(through, node.peer(access).raft.log.entries.lastIndex))
             return StoryAction(
-                "deletes", ["entries": phrases.entries(from, last)],
+                "deletes", ["entries" => phrases.entries(from, last)],
                 isAside: isInBackground || !context.isAbout(.logIsWhole))
         case .order(.crashed) where node.peer(access).raft.failure != nil:
             return StoryAction("panics")
@@ -153,7 +153,7 @@ struct StoryActionBuilder: Localizing {
         case .order(.ticked(let count)):
             let tick = world.options.tick
             return StoryAction(
-                "ticks", ["span": tick * count, "timeout": tick * world.options.election])
+                "ticks", ["span" => tick * count, "timeout" => tick * world.options.election])
         default: return action(of: event)
         }
     }
@@ -165,7 +165,8 @@ struct StoryActionBuilder: Localizing {
             context.isStory && context.isAbout(.appliedWithData, .recoverable, .logIsWhole)
         guard loss.count == 0 else {
             return StoryAction(
-                "crashesLosing", ["what": EventNarrator(l10n).lostState(loss)], claim: .crash(loss)
+                "crashesLosing", ["what" => EventNarrator(l10n).lostState(loss)],
+                claim: .crash(loss)
             )
         }
         guard isAboutDisk, lostWrites > 0 else {
@@ -173,7 +174,7 @@ struct StoryActionBuilder: Localizing {
         }
         return lostWrites == 1
             ? StoryAction("crashesWriting", claim: .lostWrites(1))
-            : StoryAction("losesWrites", ["writes": lostWrites], claim: .lostWrites(lostWrites))
+            : StoryAction("losesWrites", ["writes" => lostWrites], claim: .lostWrites(lostWrites))
     }
 
     private func action(
@@ -182,7 +183,7 @@ struct StoryActionBuilder: Localizing {
         let gist = "\(position)"
         if context.isOpening {
             return StoryAction(
-                "appendsEmpty", ["index": position.index, "term": position.term],
+                "appendsEmpty", ["index" => position.index, "term" => position.term],
                 isAside: context.isEnding && context.isAboutVotes, gist: gist,
                 claim: .opening(phrases.entry(position, context)))
         }
@@ -193,19 +194,19 @@ struct StoryActionBuilder: Localizing {
             context.requests[position].flatMap(world.requests.record)?.payload ?? entry?.payload
         if count == 1, let change = entry?.change {
             let name = change.isLeave ? "appendsLeave" : "appendsChange"
-            return StoryAction(name, ["index": position.index], gist: name + gist)
+            return StoryAction(name, ["index" => position.index], gist: name + gist)
         }
         guard count == 1, let payload, !payload.isEmpty else {
             let entries = phrases.entries(position.index, position.index + count - 1)
-            return StoryAction("appends", ["entries": entries], gist: gist)
+            return StoryAction("appends", ["entries" => entries], gist: gist)
         }
         if case .compactLog(let through) = KeyValueCommand(payload: payload)?.operations.first {
             return StoryAction(
-                "appendsGC", ["index": position.index, "through": through.index], gist: gist)
+                "appendsGC", ["index" => position.index, "through" => through.index], gist: gist)
         }
         return StoryAction(
             context.isStory ? "getsRequest" : "appendsRequest",
-            ["command": phrases.quoted(payload), "entry": phrases.entry(position, context)],
+            ["command" => phrases.quoted(payload), "entry" => phrases.entry(position, context)],
             gist: gist,
             claim: .request(phrases.quoted(payload), position))
     }
@@ -216,37 +217,38 @@ struct StoryActionBuilder: Localizing {
         if let first = context.append?.entries.first, let last = context.append?.entries.last {
             let entries = phrases.entries(first.index, to: last.position, context)
             return StoryAction(
-                "ignoresEntries", ["other": leader, "term": term, "entries": entries], gist: gist,
+                "ignoresEntries", ["other" => leader, "term" => term, "entries" => entries],
+                gist: gist,
                 claim: .rejection(leader, last.position))
         }
         if let commit = context.append?.commit, commit > 0, context.isAboutReads {
             return StoryAction(
-                "ignoresCommit", ["other": leader, "term": term, "index": commit], gist: gist)
+                "ignoresCommit", ["other" => leader, "term" => term, "index" => commit], gist: gist)
         }
         return StoryAction(
-            "ignoresOld", ["other": leader, "term": term], isAside: context.isStory, gist: gist)
+            "ignoresOld", ["other" => leader, "term" => term], isAside: context.isStory, gist: gist)
     }
 
     private func action(answering request: RequestRecord, with answer: AnswerKind) -> StoryAction? {
         let command = phrases.quoted(request.payload)
         if answer == .staleCommand {
             let matters = context.isAbout(.answeredOnce, .acknowledgedIsCommitted, .linearizable)
-            return StoryAction("disappoints", ["command": command], isAside: !matters)
+            return StoryAction("disappoints", ["command" => command], isAside: !matters)
         }
         guard case .result = answer else { return nil }
         let values: [String] = request.replies.compactMap { reply in
             switch reply {
             case .done: nil
             case .value(let value):
-                value.map { say("tale.value", ["value": l10n.text($0)]) } ?? say("tale.noValue")
+                value.map { say("tale.value", "value" => l10n.text($0)) } ?? say("tale.noValue")
             case .pairs(let pairs): phrases.contents(of: pairs)
             }
         }
         return values.isEmpty
             ? StoryAction(
-                "answers", ["command": command],
+                "answers", ["command" => command],
                 isAside: !context.isAboutAnswers && !context.isAboutReads)
-            : StoryAction("answersRead", ["command": command, "value": l10n.series(values)])
+            : StoryAction("answersRead", ["command" => command, "value" => l10n.series(values)])
     }
 
     private func action(of event: Event) -> StoryAction? {
@@ -254,32 +256,33 @@ struct StoryActionBuilder: Localizing {
         case .fact(.read(let fact)): action(of: fact) ?? plainAction(event)
         case .fact(.leadership(.transferBegun(let next, let match, let last))):
             StoryAction(
-                match < last ? "handsOverLater" : "handsOver", ["other": next, "index": last])
+                match < last ? "handsOverLater" : "handsOver", ["other" => next, "index" => last])
         case .fact(.snapshot(.snapshotChosen(let peer, _, let next, _))):
-            StoryAction("sendsSnapshot", ["other": peer, "index": next], claim: .compacted(next))
+            StoryAction(
+                "sendsSnapshot", ["other" => peer, "index" => next], claim: .compacted(next))
         case .fact(.snapshot(.snapshotUnavailable(let peer, let next, _))):
             StoryAction(
-                "needsSnapshot", ["other": peer, "index": next],
+                "needsSnapshot", ["other" => peer, "index" => next],
                 isAside: !context.isStory || !context.isAbout(.workGoesOn))
         case .fact(.snapshot(.snapshotRestored(_, let position, _))):
-            StoryAction("installs", ["entries": phrases.entries(upTo: position.index)])
-        case .order(.restarted(let term, _)): StoryAction("restarts", ["term": term])
+            StoryAction("installs", ["entries" => phrases.entries(upTo: position.index)])
+        case .order(.restarted(let term, _)): StoryAction("restarts", ["term" => term])
         case .order(.cannotStart): StoryAction("cannotStart")
         case .order(.compacted(let index)):
-            StoryAction("truncates", ["entries": phrases.entries(upTo: index)])
+            StoryAction("truncates", ["entries" => phrases.entries(upTo: index)])
         case .order(.snapshotTaken(let position)):
-            StoryAction("makesSnapshot", ["index": position.index])
+            StoryAction("makesSnapshot", ["index" => position.index])
         case .store(.snapshotGenerated(let position, _)):
             StoryAction(
-                "makesSnapshot", ["index": position.index],
+                "makesSnapshot", ["index" => position.index],
                 isAside: context.isInBackground(event.node) || !context.isAbout(.snapshotIsChosen))
         case .store(.generationFailed): StoryAction("failsSnapshot")
         case .fact(.requestSkipped(let index, let first, _, _, _, .repeated, _)):
             StoryAction(
-                "skips", ["index": index, "first": first.index],
+                "skips", ["index" => index, "first" => first.index],
                 isAside: context.isInBackground(event.node))
         case .client(.clientTimedOut(let client, _, _)):
-            StoryAction("asksAgain", ["client": client])
+            StoryAction("asksAgain", ["client" => client])
         default: plainAction(event)
         }
     }
@@ -292,27 +295,27 @@ struct StoryActionBuilder: Localizing {
                 context.isEnding && (context.isAboutVotes || context.isAbout(.readIndexIsFresh))
             let name = to.term < term ? "commitsOld" : holders.count > 1 ? "commitsOn" : "commits"
             return StoryAction(
-                name, ["entries": entries, "term": term, "holders": l10n.series(holders)],
+                name, ["entries" => entries, "term" => term, "holders" => l10n.series(holders)],
                 isAside: isIdle, gist: "\(from) \(to)",
                 claim: to.term < term ? .other : .commit(from: from + 1, to: to, holders: holders))
         case .commitHeldBack(let position, _, _):
             return StoryAction(
-                "holdsBack", ["index": position.index], isAside: !context.isAboutReads,
+                "holdsBack", ["index" => position.index], isAside: !context.isAboutReads,
                 claim: .heldBack(position))
         case .acknowledged(let peer, _, let to) where to > 0:
-            return StoryAction("hearsMatch", ["other": peer, "index": to], isAside: true)
+            return StoryAction("hearsMatch", ["other" => peer, "index" => to], isAside: true)
         case .rejectionTaken(let peer, _, _, let next):
-            return StoryAction("triesAgain", ["other": peer, "index": next], isAside: true)
+            return StoryAction("triesAgain", ["other" => peer, "index" => next], isAside: true)
         default: return nil
         }
     }
 
     private func action(of fact: ReadFact) -> StoryAction? {
         switch fact {
-        case .postponed(_, _, let term): StoryAction("postponesRead", ["term": term])
-        case .queued(_, let index, _): StoryAction("confirmsRead", ["index": index])
+        case .postponed(_, _, let term): StoryAction("postponesRead", ["term" => term])
+        case .queued(_, let index, _): StoryAction("confirmsRead", ["index" => index])
         case .answered(_, let index, _):
-            StoryAction(index > 0 ? "allowsRead" : "allowsEmptyRead", ["index": index])
+            StoryAction(index > 0 ? "allowsRead" : "allowsEmptyRead", ["index" => index])
         case .forwarded, .dropped, .learned: nil
         }
     }
@@ -325,8 +328,8 @@ struct StoryActionBuilder: Localizing {
                     ? "rejectsMissing"
                     : ours.term != previous.term && ours.term > 0 ? "rejectsOther" : "rejects",
                 [
-                    "other": leader, "index": previous.index, "ours": ours.term,
-                    "term": previous.term,
+                    "other" => leader, "index" => previous.index, "ours" => ours.term,
+                    "term" => previous.term,
                 ],
                 isAside: !context.isAbout(.sendingHasEffect, .stateMachineSafety))
         case .conflictTruncated(let leader, let from, let through, _):
@@ -334,14 +337,14 @@ struct StoryActionBuilder: Localizing {
             StoryAction(
                 from.index == through ? "removes" : "removesSeveral",
                 [
-                    "entries": phrases.entries(from.index, through), "term": from.term,
-                    "other": leader,
+                    "entries" => phrases.entries(from.index, through), "term" => from.term,
+                    "other" => leader,
                 ],
                 claim: .removal(from: from, through: through))
         case .commitBeyondLog(let leader, let commit, _):
-            StoryAction("lacks", ["other": leader, "index": commit])
+            StoryAction("lacks", ["other" => leader, "index" => commit])
         case .appendBelowCommit(let leader, _, let commit):
-            StoryAction("getsOld", ["other": leader, "index": commit])
+            StoryAction("getsOld", ["other" => leader, "index" => commit])
         case .appendAccepted, .commitLearned: nil
         }
     }
@@ -353,28 +356,29 @@ struct StoryActionBuilder: Localizing {
         switch answer.verdict {
         case .granted where answer.isPreVote:
             return StoryAction(
-                "wouldVote", ["other": candidate, "term": term], isAside: !isPreVoteTold)
+                "wouldVote", ["other" => candidate, "term" => term], isAside: !isPreVoteTold)
         case .granted where !answer.candidateLast.isUpToDate(with: answer.voterLast):
             return StoryAction(
                 "votesForWorse",
                 [
-                    "other": candidate, "theirs": phrases.end(ofLog: answer.candidateLast),
-                    "ours": phrases.end(ofLog: answer.voterLast),
+                    "other" => candidate, "theirs" => phrases.end(ofLog: answer.candidateLast),
+                    "ours" => phrases.end(ofLog: answer.voterLast),
                 ])
         case .granted:
             return StoryAction(
-                "votes", ["other": candidate, "term": term], isAside: !context.isAboutVotes)
+                "votes", ["other" => candidate, "term" => term], isAside: !context.isAboutVotes)
         case .refused(let reason):
             let chosen = l10n.name(answer.rival, by: node)
             let why = say(
-                .member("\(reason)", of: "tale.because"), ["other": candidate, "vote": chosen])
+                .member("\(reason)", of: "tale.because"), "other" => candidate, "vote" => chosen)
             return StoryAction(
                 answer.isPreVote ? "wouldRefuse" : "refuses",
-                ["other": candidate, "term": term, "reason": why], claim: .refusal(candidate, term))
+                ["other" => candidate, "term" => term, "reason" => why],
+                claim: .refusal(candidate, term))
         case .ignored:
             let isLeader: Bool = answer.rival == node
             return StoryAction(
-                isLeader ? "ignoresAsLeader" : "ignores", ["other": candidate],
+                isLeader ? "ignoresAsLeader" : "ignores", ["other" => candidate],
                 claim: .lease(isOwn: isLeader))
         }
     }
@@ -382,7 +386,7 @@ struct StoryActionBuilder: Localizing {
     private func action(of fact: ElectionFact, at node: NodeID) -> StoryAction? {
         switch fact {
         case .roleChanged(let change) where change.to == .preCandidate:
-            return StoryAction("asksFirst", ["term": change.term + 1], isAside: !isPreVoteTold)
+            return StoryAction("asksFirst", ["term" => change.term + 1], isAside: !isPreVoteTold)
         case .roleChanged(let change): return action(of: change, at: node)
         case .voteGranted, .voteRefused, .voteIgnored:
             return fact.voteAnswer.map { action(of: $0, at: node) }
@@ -393,14 +397,14 @@ struct StoryActionBuilder: Localizing {
                 ? say("tale.onlyItself")
                 : l10n.series([say("breach.itself")] + others.map(l10n.name))
             return StoryAction(
-                "checks", ["active": counted],
+                "checks", ["active" => counted],
                 isAside: isQuorum && !context.isAbout(.leaderIsHeard, .leavingHasReason))
         case .campaignRefused, .voteCounted, .timerReset, .earlierRequestRejected: return nil
         }
     }
 
     private func action(of change: RoleChange, at node: NodeID) -> StoryAction? {
-        let values: MessageArguments = ["term": change.term, "other": change.cause]
+        let values: [MessageArgument] = ["term" => change.term, "other" => change.cause]
         switch change.to {
         case .preCandidate: return nil
         case .candidate:
@@ -416,7 +420,7 @@ struct StoryActionBuilder: Localizing {
         case .follower:
             guard change.reason == .voteLost else { return nil }
             return change.from == .preCandidate
-                ? StoryAction("losesPreVote", ["term": change.term + 1])
+                ? StoryAction("losesPreVote", ["term" => change.term + 1])
                 : StoryAction("loses", values, claim: .defeat(change.term))
         }
     }
@@ -429,7 +433,7 @@ struct StoryActionBuilder: Localizing {
             let raft = world.node(id)?.peer(access).raft, raft.role == .leader,
             let newest = world.states.compactMap({ $0.term }).max(), newest > raft.term
         else { return nil }
-        return StoryAction("stillLeads", ["term": newest], claim: .staleLeader(newest: newest))
+        return StoryAction("stillLeads", ["term" => newest], claim: .staleLeader(newest: newest))
     }
 
     /// A leader that gets a reply to an AppendEntries from its own earlier term resends entries
@@ -443,11 +447,11 @@ struct StoryActionBuilder: Localizing {
         case .fact(.messageIgnored(_, let from, let old, let term, .staleLeaderTold))
         where event.node == ending.node && world.node(from)?.peer(access).raft.term == term
             && world.node(from)?.peer(access).raft.role == .leader:
-            return StoryAction("tellsOld", ["old": old, "term": term])
+            return StoryAction("tellsOld", ["old" => old, "term" => term])
         case .fact(.leader(.acknowledged(ending.node, _, 0)))
         where world.node(event.node)?.peer(access).raft.log.committed ?? 0 > 0:
             let term = world.node(event.node)?.peer(access).raft.term ?? 0
-            return StoryAction("startsOver", ["other": ending.node, "term": term])
+            return StoryAction("startsOver", ["other" => ending.node, "term" => term])
         default: return nil
         }
     }

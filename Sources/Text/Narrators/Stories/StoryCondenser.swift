@@ -1,3 +1,4 @@
+import Localization
 import RaftSim
 
 /// Shortens a story. An uninterrupted election, request or commit becomes one sentence, and events
@@ -33,7 +34,7 @@ struct StoryCondenser: Localizing {
         if index > 0, parts[index - 1].text == part.text, part.claim == .other,
             part.nodes.count == 1, parts[index - 1].time < part.time
         {
-            parts[index].text = say("tale.again", ["node": l10n.series(part.nodes)])
+            parts[index].text = say("tale.again", "node" => l10n.series(part.nodes))
         }
         let hasWaited = index > 0 && part.time - parts[index - 1].time >= StoryCondenser.longWait
         if part.isRemark, hasWaited, parts[index].text == part.text {
@@ -65,10 +66,8 @@ struct StoryCondenser: Localizing {
             guard order == nil, requests(before: index).values.contains(command) else { return }
             parts[index].text = say(
                 "tale.retry",
-                [
-                    "node": l10n.series(part.nodes), "command": command,
-                    "entry": StoryPhrases(l10n).entry(entry, context),
-                ])
+                "node" => l10n.series(part.nodes), "command" => command,
+                "entry" => StoryPhrases(l10n).entry(entry, context))
             parts[index].claim = .other
         case .backlog:
             let next = parts[(index + 1)...].prefix { $0.time == part.time }
@@ -84,7 +83,7 @@ struct StoryCondenser: Localizing {
                 " "
                 + say(
                     "tale.goneWithIt", count: lost.count,
-                    ["commands": l10n.series(lost.values.sorted())])
+                    "commands" => l10n.series(lost.values.sorted()))
         default: break
         }
     }
@@ -105,7 +104,7 @@ struct StoryCondenser: Localizing {
             }
             parts[offset].text = say(
                 isFirst ? "tale.opensFirst" : "tale.opens",
-                ["node": l10n.series(parts[offset].nodes), "entry": entry])
+                "node" => l10n.series(parts[offset].nodes), "entry" => entry)
         case .request(let command, let entry):
             guard let last = narrated(before: offset), parts[last].nodes == parts[offset].nodes,
                 case .request(let earlier, let first) = parts[last].claim,
@@ -116,13 +115,11 @@ struct StoryCondenser: Localizing {
             parts[offset].claim = .other
             let commands =
                 earlier == command
-                ? say("tale.twice", ["command": command]) : l10n.series([earlier, command])
+                ? say("tale.twice", "command" => command) : l10n.series([earlier, command])
             parts[offset].text = say(
                 "tale.twoRequests",
-                [
-                    "node": l10n.series(parts[offset].nodes), "commands": commands,
-                    "entries": StoryPhrases(l10n).entries(first.index, entry.index),
-                ])
+                "node" => l10n.series(parts[offset].nodes), "commands" => commands,
+                "entries" => StoryPhrases(l10n).entries(first.index, entry.index))
         case .commit(let from, let to, let holders):
             merge(commitFrom: from, to: to, holders, at: offset)
         default: break
@@ -144,20 +141,20 @@ struct StoryCondenser: Localizing {
                 parts[wait].isAside = true
             }
         }
-        var election = say("tale.wins", ["node": subject(at: index, in: term), "term": term])
+        var election = say("tale.wins", "node" => subject(at: index, in: term), "term" => term)
         if let last = narrated(before: index), parts[last].claim == .campaign(term),
             parts[last].nodes == parts[index].nodes
         {
             parts[last].isAside = true
             election = say(
-                "tale.runsAndWins", ["node": l10n.series(parts[index].nodes), "term": term])
+                "tale.runsAndWins", "node" => l10n.series(parts[index].nodes), "term" => term)
         }
         parts[index].text =
             term == 1 || voters.isEmpty || context.isAboutVotes
-            ? say("tale.deed.plain", ["text": election])
+            ? say("tale.deed.plain", "text" => election)
             : say(
                 "tale.withVotes", count: voters.count,
-                ["election": election, "voters": l10n.series(voters)])
+                "election" => election, "voters" => l10n.series(voters))
     }
 
     private mutating func merge(
@@ -190,7 +187,7 @@ struct StoryCondenser: Localizing {
                 && $0.nodes.contains(where: counted.contains)
         }
         guard !counted.isEmpty else {
-            parts[index].text = say("tale.commitsAlone", ["node": node, "entries": entries])
+            parts[index].text = say("tale.commitsAlone", "node" => node, "entries" => entries)
             return
         }
         let isConfirmed = isCopied || isBehind(at: index, in: to.term)
@@ -200,7 +197,7 @@ struct StoryCondenser: Localizing {
         parts[index].text = say(
             isBehind(at: index, in: to.term)
                 ? "tale.commitsLate" : isCopied ? "tale.commitsConfirmed" : "tale.copiesAndCommits",
-            count: to.index - from + 1, ["node": node, "entries": entries, "others": who])
+            count: to.index - from + 1, "node" => node, "entries" => entries, "others" => who)
     }
 
     /// The nodes that have lost an entry at this one's index in a crash.
@@ -214,7 +211,7 @@ struct StoryCondenser: Localizing {
     /// The sentence's node, with a note on why it still acts in a term that others have left.
     private func subject(at index: Int, in term: Term) -> String {
         let node = l10n.series(parts[index].nodes)
-        return isBehind(at: index, in: term) ? say("tale.unaware", ["node": node]) : node
+        return isBehind(at: index, in: term) ? say("tale.unaware", "node" => node) : node
     }
 
     private func isBehind(at index: Int, in term: Term) -> Bool {

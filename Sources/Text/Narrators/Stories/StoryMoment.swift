@@ -23,7 +23,7 @@ struct StoryMoment {
         /// The annotator's number for the command that it belongs to.
         var cue = 0
 
-        var nodes: NodeSet { NodeSet(actions.map(\.node)) }
+        var nodes: NodeSet { NodeSet(actions.map { $0.node }) }
     }
 
     /// What one node did.
@@ -42,7 +42,7 @@ struct StoryMoment {
 
     /// All actions of this instant. Asides come last, because they explain less.
     fileprivate var actions: [NodeAction] {
-        (parts.filter { !$0.isAside } + parts.filter(\.isAside)).flatMap(\.actions)
+        (parts.filter { !$0.isAside } + parts.filter { $0.isAside }).flatMap { $0.actions }
     }
 }
 
@@ -59,7 +59,7 @@ struct BugDivergence {
 extension [StoryMoment] {
     /// - Parameter stop: the step at which a violation stopped this run.
     func divergence(from control: [StoryMoment], stop: Int) -> BugDivergence? {
-        for time in Set((self + control).map(\.time)).sorted() {
+        for time in Set((self + control).map { $0.time }).sorted() {
             let own = first { $0.time == time }?.actions ?? []
             let usual = control.first { $0.time == time }?.actions ?? []
             let difference = own.first { !$0.isAmong(usual) }

@@ -38,7 +38,7 @@ struct StoryPaginator {
             if reached > written { lines.append(.run(reached - written)) }
             written = reached
         }
-        for time in Set(parts.map(\.time)).sorted() {
+        for time in Set(parts.map { $0.time }).sorted() {
             let moment = parts.filter { $0.time == time }
             if !fits(moment) {
                 catchUp()
@@ -61,7 +61,7 @@ struct StoryPaginator {
     }
 
     private func fits(_ parts: [StoryMoment.Part]) -> Bool {
-        !parts.contains(where: \.isRemark) && fits(parts.map(\.text))
+        !parts.contains { $0.isRemark } && fits(parts.map { $0.text })
     }
 
     private func fits(_ texts: [String]) -> Bool {
@@ -86,7 +86,7 @@ struct StoryPaginator {
         for (index, word) in words.enumerated() {
             sentence.append(word)
             guard word.hasSuffix(".") || index == words.count - 1 else { continue }
-            let whole = ([heading.take()].compactMap(\.self) + sentence.map(String.init))
+            let whole = ([heading.take()].compactMap { $0 } + sentence.map(String.init))
                 .joined(separator: " ")
             if !fits([whole]) { turnPage() }
             page.append(whole)

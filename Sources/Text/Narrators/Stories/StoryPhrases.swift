@@ -8,21 +8,22 @@ struct StoryPhrases: Localizing {
     init(_ l10n: Localizer) { self.l10n = l10n }
 
     func entries(_ first: LogIndex, _ last: LogIndex) -> String {
-        guard first < last else { return say("tale.entry", ["last": last]) }
+        guard first < last else { return say("tale.entry", "last" => last) }
         return say(
-            first + 1 == last ? "tale.twoEntries" : "tale.entries", ["first": first, "last": last])
+            first + 1 == last ? "tale.twoEntries" : "tale.entries", "first" => first, "last" => last
+        )
     }
 
     func entries(upTo last: LogIndex) -> String {
-        last <= 2 ? entries(1, last) : say("tale.upTo", ["last": last])
+        last <= 2 ? entries(1, last) : say("tale.upTo", "last" => last)
     }
 
     /// Names an entry, with its term if the story has another entry at the same index.
     func entry(_ entry: Position, _ context: StoryContext) -> String {
         let isPlain = context.isStory ? !context.contested.contains(entry.index) : entry.term == 1
         return isPlain
-            ? say("tale.entry", ["last": entry.index])
-            : say("tale.place", ["index": entry.index, "term": entry.term])
+            ? say("tale.entry", "last" => entry.index)
+            : say("tale.place", "index" => entry.index, "term" => entry.term)
     }
 
     func entries(_ first: LogIndex, to last: Position, _ context: StoryContext) -> String {
@@ -30,7 +31,7 @@ struct StoryPhrases: Localizing {
         guard context.contested.contains(last.index), let payload = context.payloads[last] else {
             return entry(last, context)
         }
-        return say("tale.entryWith", ["index": last.index, "command": quoted(payload)])
+        return say("tale.entryWith", "index" => last.index, "command" => quoted(payload))
     }
 
     /// Names a range of entries that this log holds or once held.
@@ -42,13 +43,13 @@ struct StoryPhrases: Localizing {
     }
 
     func clause(voters: NodeSet) -> String {
-        say("tale.voters", count: voters.count, ["voters": l10n.series(voters)])
+        say("tale.voters", count: voters.count, "voters" => l10n.series(voters))
     }
 
     /// What a log ends with, as the end of a sentence about it.
     func end(ofLog last: Position) -> String {
         last.index == 0
-            ? say("tale.isEmpty") : say("tale.endsWith", ["index": last.index, "term": last.term])
+            ? say("tale.isEmpty") : say("tale.endsWith", "index" => last.index, "term" => last.term)
     }
 
     func message(_ kind: MessageKind) -> String { say(.member("\(kind)", of: "tale.message")) }
@@ -56,12 +57,12 @@ struct StoryPhrases: Localizing {
     /// Names a message; an AppendEntries is named after what it carries.
     func message(_ message: Message, _ context: StoryContext) -> String {
         if message.kind == .append, message.entries.isEmpty, message.commit > 0 {
-            return say("tale.appendOfCommit", ["index": message.commit])
+            return say("tale.appendOfCommit", "index" => message.commit)
         }
         guard message.kind == .append, let first = message.entries.first,
             let last = message.entries.last
         else { return self.message(message.kind) }
-        return say("tale.appendOf", ["entries": entries(first.index, to: last.position, context)])
+        return say("tale.appendOf", "entries" => entries(first.index, to: last.position, context))
     }
 
     func contents(of data: KeyValueMap) -> String {
@@ -81,6 +82,6 @@ struct StoryPhrases: Localizing {
     }
 
     func quoted(_ payload: [UInt8]) -> String {
-        say("tale.command", ["command": CommandFormatter(l10n).full(payload)])
+        say("tale.command", "command" => CommandFormatter(l10n).full(payload))
     }
 }

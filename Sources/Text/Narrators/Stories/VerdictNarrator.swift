@@ -13,7 +13,7 @@ struct VerdictNarrator: Localizing {
     func pages(_ context: StoryContext) -> [[String]] {
         let action =
             simplified() ?? expanded(ViolationNarrator(l10n, violation: violation).details())
-        let wrong = [say("tale.broken", ["deed": action])]
+        let wrong = [say("tale.broken", "deed" => action)]
         return [logContents(), wrong]
             + (context.isStory ? [] : [[BugNarrator(l10n).invariantStatement(of: violation)]])
     }
@@ -42,18 +42,18 @@ struct VerdictNarrator: Localizing {
             guard let term = log.term(at: index) else { return say("tale.there.nothing") }
             guard let payload = log.payload(at: Position(index: index, term: term)) else {
                 let isChange = log[index].change != nil
-                return say(isChange ? "tale.there.change" : "tale.there.empty", ["term": term])
+                return say(isChange ? "tale.there.change" : "tale.there.empty", "term" => term)
             }
-            return say("tale.there.command", ["command": phrases.quoted(payload), "term": term])
+            return say("tale.there.command", "command" => phrases.quoted(payload), "term" => term)
         }
         // Nodes with the same entry share a sentence.
         let sentences = contents.uniqued().map { entry in
-            let same = zip(world.nodes, contents).filter { $0.1 == entry }.map(\.0.id)
+            let same = zip(world.nodes, contents).filter { $0.1 == entry }.map { $0.0.id }
             return say(
                 "tale.has", count: same.count,
-                ["nodes": l10n.series(NodeSet(same)), "entry": entry])
+                "nodes" => l10n.series(NodeSet(same)), "entry" => entry)
         }
-        return [say(isOnDisk ? "tale.lookAtDisks" : "tale.lookAtLogs", ["index": index])]
+        return [say(isOnDisk ? "tale.lookAtDisks" : "tale.lookAtLogs", "index" => index)]
             + sentences
     }
 
@@ -68,9 +68,10 @@ struct VerdictNarrator: Localizing {
             case .members(let breach): simplified(breach)
             case .leading(let breach): simplified(breach)
             case .index(.commitBeyondLog(let last)):
-                StoryAction(last > 0 ? "commitBeyondLog" : "commitWithoutLog", ["last": last])
+                StoryAction(last > 0 ? "commitBeyondLog" : "commitWithoutLog", ["last" => last])
             case .log(.differs(let own, let theirs)) where violation.other != .none:
-                StoryAction("logsDiffer", ["first": own.index, "own": own.term, "theirs": theirs])
+                StoryAction(
+                    "logsDiffer", ["first" => own.index, "own" => own.term, "theirs" => theirs])
             case .index, .log: nil
             }
         guard let action else { return nil }
@@ -80,13 +81,13 @@ struct VerdictNarrator: Localizing {
                 $0.peer(access).raft.log.entries.payload(at: violation.position)
             }
             .first
-        let location = say("tale.place", ["index": index, "term": term])
+        let location = say("tale.place", "index" => index, "term" => term)
         let entry = payload.map {
-            say("tale.entryWith", ["index": index, "command": phrases.quoted($0)])
+            say("tale.entryWith", "index" => index, "command" => phrases.quoted($0))
         }
-        let always: MessageArguments = [
-            "node": violation.node, "other": violation.other, "index": index, "term": term,
-            "place": location, "entry": entry ?? location,
+        let always: [MessageArgument] = [
+            "node" => violation.node, "other" => violation.other, "index" => index, "term" => term,
+            "place" => location, "entry" => entry ?? location,
         ]
         let phrase = MessageKey(stringLiteral: "tale.verdict.\(action.name)")
         return say(phrase, count: nil, action.values + Array(always))
@@ -94,11 +95,12 @@ struct VerdictNarrator: Localizing {
 
     private func simplified(_ breach: TermBreach) -> StoryAction? {
         switch breach {
-        case .wentBack(let from, let to, _): StoryAction("termWentBack", ["from": from, "to": to])
-        case .forgotten(let now): StoryAction("termForgotten", ["now": now])
+        case .wentBack(let from, let to, _):
+            StoryAction("termWentBack", ["from" => from, "to" => to])
+        case .forgotten(let now): StoryAction("termForgotten", ["now" => now])
         case .ledByFew(let votes, _, _) where votes.isEmpty: StoryAction("noVoteStored")
         case .ledByFew(let votes, let voters, let lack):
-            StoryAction("votes.\(lack)", ["votes": l10n.series(votes), "voters": voters])
+            StoryAction("votes.\(lack)", ["votes" => l10n.series(votes), "voters" => voters])
         default: nil
         }
     }
@@ -109,7 +111,7 @@ struct VerdictNarrator: Localizing {
         case .missingAtLeader: return StoryAction("leaderLacks")
         case .ofAnother(let own)
         where own.index == violation.position.index && own.term != violation.position.term:
-            return StoryAction("commitsOther", ["own": own.term])
+            return StoryAction("commitsOther", ["own" => own.term])
         case .missingAtElectable(let all) where all.count > 1:
             let last = world.nodes[violation.node.arrayIndex].peer(access).raft.log.entries.last
             let voters = all.subtracting([violation.node])
@@ -118,12 +120,12 @@ struct VerdictNarrator: Localizing {
             }
             return StoryAction(
                 isLater ? "electableByTerm" : "electable",
-                ["voters": l10n.series(voters), "last": last.term])
+                ["voters" => l10n.series(voters), "last" => last.term])
         case .heldByFew(let holders, let voters, let lack)
         where !holders.isEmpty && (lack == .voters || lack == .disk):
             return StoryAction(
                 "heldByFew",
-                ["holders": l10n.series(holders), "few": holders.count, "voters": voters])
+                ["holders" => l10n.series(holders), "few" => holders.count, "voters" => voters])
         default: return nil
         }
     }
@@ -132,16 +134,17 @@ struct VerdictNarrator: Localizing {
         let tick = world.options.tick
         let first = world.nodes[violation.node.arrayIndex].peer(access).raft.log.entries.firstIndex
         return switch breach {
-        case .inVain(let times): StoryAction("inVain", ["times": times])
-        case .unheard(let ticks, _): StoryAction("unheard", ["span": tick * ticks])
+        case .inVain(let times): StoryAction("inVain", ["times" => times])
+        case .unheard(let ticks, _): StoryAction("unheard", ["span" => tick * ticks])
         case .windowExceeded(let open, let limit):
-            StoryAction("window", ["open": open, "limit": limit])
+            StoryAction("window", ["open" => open, "limit" => limit])
         case .olderSnapshot(let chosen):
             StoryAction(
                 first > violation.position.index + 1 ? "snapshotGap" : "olderSnapshot",
-                ["chosen": chosen, "first": first])
+                ["chosen" => chosen, "first" => first])
         case .steppedDown(let heard):
-            StoryAction("steppedDown", ["heard": l10n.series(heard.subtracting([violation.node]))])
+            StoryAction(
+                "steppedDown", ["heard" => l10n.series(heard.subtracting([violation.node]))])
         }
     }
 
@@ -155,8 +158,8 @@ struct VerdictNarrator: Localizing {
             Quorum(of: Configuration(voters: old)).isReached(by: rivals)
                 ? "withoutOldApart" : "withoutOld",
             [
-                "voters": l10n.series(voters), "old": l10n.series(old),
-                "rivals": l10n.series(rivals),
+                "voters" => l10n.series(voters), "old" => l10n.series(old),
+                "rivals" => l10n.series(rivals),
             ])
     }
 
@@ -165,13 +168,13 @@ struct VerdictNarrator: Localizing {
         case .withoutOld(let voters, let old): withoutOld(voters, old)
         case .staleRead: StoryAction("staleRead")
         case .orderedTooEarly: StoryAction("tooEarly")
-        case .secondChange(let first): StoryAction("secondChange", ["first": first])
+        case .secondChange(let first): StoryAction("secondChange", ["first" => first])
         case .others(let voters, let expected) where voters != expected:
             StoryAction(
                 "otherVoters",
                 [
-                    "voters": phrases.clause(voters: voters),
-                    "expected": phrases.clause(voters: expected),
+                    "voters" => phrases.clause(voters: voters),
+                    "expected" => phrases.clause(voters: expected),
                 ])
         default: nil
         }
@@ -191,32 +194,32 @@ struct VerdictNarrator: Localizing {
             case .again(let number), .voided(let number): (nil, number)
             }
         guard let name, let request = world.requests.record(number) else { return nil }
-        return StoryAction(name, ["command": phrases.quoted(request.payload)])
+        return StoryAction(name, ["command" => phrases.quoted(request.payload)])
     }
 
     private func simplified(_ breach: StoreBreach) -> StoryAction? {
         switch breach {
         case .dataDiffers(let isOnDisk): wrongData(isOnDisk: isOnDisk)
-        case .entriesLeftBehind(let through): StoryAction("leftBehind", ["through": through])
+        case .entriesLeftBehind(let through): StoryAction("leftBehind", ["through" => through])
         case .truncatedBeyondApplied(let applied):
             StoryAction(
                 "truncatedBeyondApplied",
-                ["applied": applied, "first": violation.position.index + 1])
+                ["applied" => applied, "first" => violation.position.index + 1])
         case .deletedUntruncated(let truncated):
             StoryAction(
                 "deletedUntruncated",
                 [
-                    "first": truncated + 1,
-                    "entries": phrases.entries(truncated + 1, violation.position.index),
+                    "first" => truncated + 1,
+                    "entries" => phrases.entries(truncated + 1, violation.position.index),
                 ])
         case .lastNotKept(let noted) where noted.index == violation.position.index:
-            StoryAction("lastTerm", ["noted": noted.term])
+            StoryAction("lastTerm", ["noted" => noted.term])
         case .cannotStart(.appliedBeyondCommit(let applied, let commit)):
-            StoryAction("appliedBeyondCommit", ["applied": applied, "commit": commit])
+            StoryAction("appliedBeyondCommit", ["applied" => applied, "commit" => commit])
         case .cannotStart(.lastBelowApplied(let last, let applied)):
             StoryAction(
                 last > 0 ? "appliedBeyondLog" : "appliedWithoutLog",
-                ["applied": applied, "last": last])
+                ["applied" => applied, "last" => last])
         case .standsStill(.snapshots): StoryAction("snapshots")
         case .standsStill(.transfer): StoryAction("transfer")
         default: nil
@@ -232,16 +235,19 @@ struct VerdictNarrator: Localizing {
             $0.id != violation.node && $0.isUp
                 && $0.peer(access).machine.position.index == violation.position.index
         }
-        guard let twin else { return StoryAction(isOnDisk ? "dataOnDisk" : "data", ["data": own]) }
+        guard let twin else {
+            return StoryAction(isOnDisk ? "dataOnDisk" : "data", ["data" => own])
+        }
         let theirs = phrases.contents(of: twin.peer(access).machine.data)
         if own != theirs {
             return StoryAction(
                 isOnDisk ? "dataOnDiskBeside" : "dataBeside",
-                ["data": own, "twin": twin.id, "theirs": theirs])
+                ["data" => own, "twin" => twin.id, "theirs" => theirs])
         }
         let forgets = data.sessions.all.count < twin.peer(access).machine.data.sessions.all.count
         return StoryAction(
-            forgets ? "sessions" : isOnDisk ? "dataOnDisk" : "data", ["data": own, "twin": twin.id])
+            forgets ? "sessions" : isOnDisk ? "dataOnDisk" : "data",
+            ["data" => own, "twin" => twin.id])
     }
 
     /// Expands `2 t3` to `entry 2 of term 3`, `n1 n2` to `n1 and n2`, and `r1` to its command.
@@ -250,7 +256,7 @@ struct VerdictNarrator: Localizing {
         // The nodes at the end of `tokens`, while more may follow.
         var nodes: [String] = []
         for word in text.split(separator: " ") {
-            let digits = word.dropFirst().prefix(while: \.isNumber)
+            let digits = word.dropFirst().prefix { $0.isNumber }
             let rest = word.dropFirst(1 + digits.count)
             if word.hasPrefix("n"), !digits.isEmpty {
                 if !nodes.isEmpty { tokens.removeLast() }
@@ -263,7 +269,7 @@ struct VerdictNarrator: Localizing {
             if word.hasPrefix("r"), let request = Int(digits).flatMap(world.requests.record) {
                 tokens.append(phrases.quoted(request.payload) + rest)
             } else if word.hasPrefix("t"), !digits.isEmpty, let index = Int(tokens.last ?? "") {
-                let location = say("tale.place", ["index": index, "term": String(digits)])
+                let location = say("tale.place", "index" => index, "term" => String(digits))
                 tokens.removeLast()
                 if let last = tokens.last, location.hasPrefix(last + " ") { tokens.removeLast() }
                 tokens.append(location + rest)

@@ -114,7 +114,7 @@ private struct Replication {
     /// The snapshot that the leader sends before any more entries.
     private var precedingSnapshot: Position? {
         if let progress, progress.state != .snapshot { return nil }
-        let sent: [SnapshotAttempt] = world.snapshotAttempts.map(\.attempt).filter {
+        let sent: [SnapshotAttempt] = world.snapshotAttempts.map { $0.attempt }.filter {
             $0.sender == leader.id && $0.receiver == voter.id && $0.term == term && $0.isSent
         }
         return sent.last {

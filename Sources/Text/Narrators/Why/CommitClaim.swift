@@ -59,7 +59,7 @@ extension CommitClaim {
         }
         let atLeaders = world.leaders.compactMap { entry(at: $0.id) }
         let holders = Self.holders(
-            index, NodeSet(states.filter { $0.knownLog.lastIndex >= index }.map(\.id)))
+            index, NodeSet(states.filter { $0.knownLog.lastIndex >= index }.map { $0.id }))
         if let meant = entry(at: id) ?? world.committedEntry(at: index) ?? atLeaders.first {
             if let claims = verdict(on: meant, at: id, world) { return claims }
             if let leader = world.leader(counting: meant, preferring: id) {
@@ -80,7 +80,7 @@ extension CommitClaim {
         if fate.isCommitted {
             let unaware = world.copies(of: entry).holders.subtracting(
                 world.nodesAware(ofCommitAt: entry.index))
-            let named = [id, world.currentLeader].compactMap(\.self).first(where: unaware.contains)
+            let named = [id, world.currentLeader].compactMap { $0 }.first(where: unaware.contains)
             return [.committed(entry, unaware: named ?? .none)]
         }
         if let rival = world.leadersRival(to: entry) {

@@ -1,3 +1,4 @@
+import Localization
 import RaftSim
 
 /// An accepted AppendEntries whose leaderCommit is ahead of the follower's commitIndex, but which
@@ -37,7 +38,7 @@ package struct CommitLimit: Hashable, Sendable {
         WhyStep(
             l10n.say(
                 "why.commitLimit",
-                ["leaderCommit": leaderCommit, "lastNew": lastNew, "commit": commit]),
-            l10n.say("why.keepsCommit", ["node": node, "commit": commit, "lastNew": lastNew]))
+                "leaderCommit" => leaderCommit, "lastNew" => lastNew, "commit" => commit),
+            l10n.say("why.keepsCommit", "node" => node, "commit" => commit, "lastNew" => lastNew))
     }
 }

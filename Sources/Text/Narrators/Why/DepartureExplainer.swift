@@ -1,3 +1,4 @@
+import Localization
 import RaftSim
 
 /// Points out where a node that follows the running rules does something other than the paper says.
@@ -42,9 +43,9 @@ package struct DepartureExplainer: Localizing {
             rules == .paper && !world.options.resend ? say("departure.noRetry") : nil
         case .timer(.heartbeatDue) where !world.follows(.emptyAppendHeartbeats),
             .network(.delivered(_, .heartbeat, _)):
-            say("departure.heartbeat", ["author": author])
+            say("departure.heartbeat", "author" => author)
         case .order(.restarted) where !world.follows(.volatileCommit):
-            say("departure.durableCommit", ["author": author])
+            say("departure.durableCommit", "author" => author)
         case .store(.compactionProposed), .store(.truncated): say("departure.compaction")
         default: nil
         }
@@ -53,12 +54,12 @@ package struct DepartureExplainer: Localizing {
     private func note(on change: RoleChange, isTimerDue: Bool) -> String? {
         switch change.reason {
         case .higherTerm where !change.isStepDown && !isTimerDue && !world.follows(.fewTimerResets):
-            say("why.timerResetByTerm", ["author": author])
-        case .voteLost where change.from == .candidate: say("departure.givesUp", ["author": author])
+            say("why.timerResetByTerm", "author" => author)
+        case .voteLost where change.from == .candidate: say("departure.givesUp", "author" => author)
         case .electionTimeout, .campaignOrdered, .manualTimeout:
             change.to == .candidate && !world.follows(.ownVoteAtOnce)
                 ? say("departure.ownVote") : nil
-        case .voteWon where world.options.noop: say("departure.noOp", ["author": author])
+        case .voteWon where world.options.noop: say("departure.noOp", "author" => author)
         default: nil
         }
     }
@@ -78,11 +79,11 @@ package struct DepartureExplainer: Localizing {
             .leader(.rejectionTaken) where !world.follows(.backByOne):
             say("departure.hint")
         case .follower(.appendBelowCommit) where !world.follows(.everyAppendChecked):
-            say("departure.belowCommit", ["author": author])
+            say("departure.belowCommit", "author" => author)
         case .leader(.progressChanged(_, _, .replicate, _, _, _)): say("departure.pipelines")
         case .read where rules == .tinykv: say("departure.noReadIndex")
         case .leader(.proposalForwarded), .read(.forwarded):
-            say("departure.forwards", ["author": author])
+            say("departure.forwards", "author" => author)
         case .snapshot(.snapshotChosen) where rules == .paper:
             say(world.follows(.chunksResetTimer) ? "departure.oneSnapshot" : "departure.chunks")
         case .snapshot(.snapshotIgnored(_, _, _, .logHasIt)),
@@ -119,6 +120,6 @@ package struct DepartureExplainer: Localizing {
             return say("departure.keepsLeading")
         }
         return rules == .paper
-            ? say("departure.changeStopsShort") : say("departure.change", ["author": author])
+            ? say("departure.changeStopsShort") : say("departure.change", "author" => author)
     }
 }

@@ -14,7 +14,7 @@ package struct ElectionOutlook {
     private func raft(of id: NodeID) -> Raft? { world.node(id)?.simulatedPeer?.raft }
 
     package var whyNoLeader: [ElectionClaim] {
-        world.leaders.filter(\.isDeposed).map { leadership(of: $0.id) } + whyNobodyIsElected
+        world.leaders.filter { $0.isDeposed }.map { leadership(of: $0.id) } + whyNobodyIsElected
     }
 
     private var whyNobodyIsElected: [ElectionClaim] {
@@ -37,23 +37,23 @@ package struct ElectionOutlook {
             CampaignProgress.all(role, in: world).filter { running.contains($0.node) }
         }
         let (candidates, early) = (campaigns(.candidate), campaigns(.preCandidate))
-        let winners = world.contenders?.intersection(NodeSet(candidates.map(\.node)))
+        let winners = world.contenders?.intersection(NodeSet(candidates.map { $0.node }))
         // It would mislead to say that a candidate has not lost while it can't reach a majority.
-        let isTelling = (winners ?? NodeSet(candidates.map(\.node))).allSatisfy(
+        let isTelling = (winners ?? NodeSet(candidates.map { $0.node })).allSatisfy(
             world.reachesMajority)
         if isTelling, candidates.count == 1 {
             claims.append(chances(of: candidates[0]))
-        } else if isTelling, Set(candidates.map(\.term)).count == 1 {
+        } else if isTelling, Set(candidates.map { $0.term }).count == 1 {
             claims.append(.rivals(candidates, canWin: winners))
         }
         if early.count > 1 { claims.append(.preCandidates(early)) }
         if candidates.isEmpty, early.isEmpty, isEnough, !isUnwinnable { claims.append(idleClaim) }
-        return claims + standings + noteOnRetries(by: candidates.map(\.node))
+        return claims + standings + noteOnRetries(by: candidates.map { $0.node })
     }
 
     private func noteOnRetries(by candidates: [NodeID]) -> [ElectionClaim] {
         guard world.options.rules == .paper, !world.options.resend else { return [] }
-        return candidates.flatMap(obstacles).contains(where: \.isLoss) ? [.notResent] : []
+        return candidates.flatMap(obstacles).contains { $0.isLoss } ? [.notResent] : []
     }
 
     private func chances(of campaign: CampaignProgress) -> ElectionClaim {
@@ -64,17 +64,17 @@ package struct ElectionOutlook {
 
     private var campaigning: NodeSet {
         let candidates = states.filter { $0.role == .candidate || $0.role == .preCandidate }
-        return NodeSet(candidates.map(\.id)).intersection(world.runningNodes)
+        return NodeSet(candidates.map { $0.id }).intersection(world.runningNodes)
     }
 
     /// The claim that applies while no running voter campaigns.
     private var idleClaim: ElectionClaim {
         guard campaigning.isEmpty else { return .outsiders(campaigning) }
-        let term = states.compactMap(\.term).max() ?? 0
+        let term = states.compactMap { $0.term }.max() ?? 0
         let votes = votes(in: term, among: world.clusterQuorum.voters)
         let isWon = votes.contains { vote in
             world.clusterQuorum.isReached(
-                by: NodeSet(votes.filter { $0.candidate == vote.candidate }.map(\.voter)))
+                by: NodeSet(votes.filter { $0.candidate == vote.candidate }.map { $0.voter }))
         }
         return votes.isEmpty || isWon || world.hasHadLeader(term)
             ? .noCandidate : .lostTerm(term, votes, world.clusterQuorum)
@@ -223,7 +223,7 @@ package struct ElectionOutlook {
         }
         // In Figure 8, the node that overwrites the entry wins only at its second attempt.
         let obstacles = obstaclesInNextTerm(to: id).filter { !$0.endsInLaterTerm }
-        let open = quorum.voters.subtracting(NodeSet(obstacles.map(\.voter)))
+        let open = quorum.voters.subtracting(NodeSet(obstacles.map { $0.voter }))
         return quorum.isReached(by: open) ? .canWin(open) : .lacksVotes(obstacles)
     }
 
@@ -259,7 +259,7 @@ package struct ElectionOutlook {
             ? world.access.map { ElectionTrial(of: id, in: world, $0) } : nil
         // A lease can expire before the request arrives, and a bug can grant what the rules deny.
         let obstacles = obstacles(to: id).filter { trial?.voters.contains($0.voter) != true }
-        let open = quorum.voters.subtracting(NodeSet(obstacles.map(\.voter)))
+        let open = quorum.voters.subtracting(NodeSet(obstacles.map { $0.voter }))
         claims += [.openVotes(id, open, quorum)] + obstacles.map { .obstacle(candidate: id, $0) }
         switch trial?.outcome {
         case .wins(let term): return claims + [.winsTrial(id, term)]
@@ -273,7 +273,7 @@ package struct ElectionOutlook {
     /// What the logs alone say about a node's chances; empty unless all of them are known.
     private func logSupport(of id: NodeID) -> [ElectionClaim] {
         let (quorum, lasts): (Quorum, [Position]) = (
-            world.quorum(of: id), states.compactMap(\.last)
+            world.quorum(of: id), states.compactMap { $0.last }
         )
         guard !world.isObserved, lasts.count == states.count, quorum.voters.contains(id) else {
             return []

@@ -39,7 +39,7 @@ package struct ElectionRace {
                 expired[event.node] = expired[event.node] ?? event
             }
             if case .termLost(term, let tally) = event.kind {
-                (lostTerm, losers) = (term, tally.results.map(\.candidate))
+                (lostTerm, losers) = (term, tally.results.map { $0.candidate })
             }
         }
         let rivals = world.quorum(of: timeout.node).voters.intersection(
@@ -85,12 +85,12 @@ package struct ElectionRace {
 
     /// The timeouts in the order of `timers`, if all started together and so their lengths decide.
     package var lengths: [Duration]? {
-        let runs = timers.compactMap(\.run)
+        let runs = timers.compactMap { $0.run }
         guard runs.count == timers.count else { return nil }
         let isComparable = zip(timers, runs).allSatisfy { timer, run in
             run.start == runs[0].start
                 && timer.expiry + runs[0].length == timers[0].expiry + run.length
         }
-        return isComparable ? runs.map(\.length) : nil
+        return isComparable ? runs.map { $0.length } : nil
     }
 }

@@ -40,7 +40,7 @@ struct LeaderSilence: Localizing {
         if isHeartbeatOmitted {
             let span = l10n.milliseconds(timeout.time - reset.time)
             let omission = say(
-                "why.reason.nothingSent", ["node": node, "leader": leader, "span": span])
+                "why.reason.nothingSent", "node" => node, "leader" => leader, "span" => span)
             return Reason(sentence: summary + " " + omission)
         }
         // A reset without a cause is an input or the start of the run, not a message.
@@ -53,7 +53,7 @@ struct LeaderSilence: Localizing {
             wasFollowed && !isResetByAction && lastChunk == nil && lastMessage == nil
         return say(
             isResetLastContact ? "why.reason.silence" : "why.reason.unheard",
-            ["node": node, "leader": leader, "step": l10n.step(of: reset)])
+            "node" => node, "leader" => leader, "step" => l10n.step(of: reset))
     }
 
     /// An action such as `timers align` resets the timer without a message from the leader.
@@ -71,7 +71,7 @@ struct LeaderSilence: Localizing {
         }
         if let laterTerm = lastSinceReset({ $0.node == node && $0.raisesTerm }) { return laterTerm }
         if let otherLoss = lastSinceReset({ loss(in: $0) != nil }) { return otherLoss }
-        let numbers: [Int?] = flights.map(\.number)
+        let numbers: [Int?] = flights.map { $0.number }
         if let delay = lastSinceReset({ numbers.contains($0.postpones) }) { return delay }
         return past.cut(from: leader, to: node, upTo: end)
     }
@@ -98,7 +98,7 @@ struct LeaderSilence: Localizing {
         if sender.phaseEndsAt >= world.now, write >= timeout {
             return say(
                 "slow.write",
-                ["leader": leader, "span": "\(write.roundedDown)", "low": "\(timeout)"])
+                "leader" => leader, "span" => "\(write.roundedDown)", "low" => "\(timeout)")
         }
         return SlowVotes(in: world)?.explanation(l10n)
     }
@@ -118,7 +118,7 @@ struct LeaderSilence: Localizing {
         let wasChunkAhead = lastChunk.map { $0.time > oldest.sentAt } ?? false
         guard isChunkAhead || wasChunkAhead else { return nil }
         var sentences = [
-            summary, say("why.reason.behindSnapshot", ["leader": leader, "node": node]),
+            summary, say("why.reason.behindSnapshot", "leader" => leader, "node" => node),
         ]
         if !world.follows(.chunksResetTimer) { sentences.append(say("why.reason.chunkKeepsTimer")) }
         return Reason(

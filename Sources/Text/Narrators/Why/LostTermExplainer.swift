@@ -1,3 +1,4 @@
+import Localization
 import RaftSim
 
 /// Explains a term that nobody wins: each candidate's votes, the majority, and how there came to be
@@ -51,33 +52,33 @@ package struct LostTermExplainer: Localizing {
 
     package var votes: String {
         let all: String =
-            hasUncountedVotes ? say("why.lost.withUncounted", ["tally": counts]) : counts
+            hasUncountedVotes ? say("why.lost.withUncounted", "tally" => counts) : counts
         return slowVotes.map { all + " " + $0.explanation(l10n) } ?? all
     }
 
     private var counts: String {
         let votes: String = l10n.series(
-            tally.results.map { say("why.lost.votes", count: $0.votes, ["node": $0.candidate]) })
-        guard quorum.outgoing == nil else { return say("why.lost.jointTally", ["votes": votes]) }
+            tally.results.map { say("why.lost.votes", count: $0.votes, "node" => $0.candidate) })
+        guard quorum.outgoing == nil else { return say("why.lost.jointTally", "votes" => votes) }
         return say(
             "why.lost.tally",
-            ["votes": votes, "needed": quorum.needed, "voters": quorum.voters.count])
+            "votes" => votes, "needed" => quorum.needed, "voters" => quorum.voters.count)
     }
 
     /// A node that has heard of a term is in it, and could campaign only for a later one.
     /// Nil if a node may have forgotten its term.
     package var rivalry: String? {
         guard tally.isFinal, !starts.isEmpty else { return nil }
-        return say("why.lost.together", ["starts": starts.map(clause).joined(separator: ", ")])
+        return say("why.lost.together", "starts" => starts.map(clause).joined(separator: ", "))
     }
 
     private func clause(_ start: Start) -> String {
         let (nodes, time) = (l10n.names(start.nodes, most: .max), l10n.time(start.time))
         return switch start.reason {
-        case .electionTimeout: say("why.lost.timedOut", ["nodes": nodes, "time": time])
+        case .electionTimeout: say("why.lost.timedOut", "nodes" => nodes, "time" => time)
         case .preVoteWon:
-            say("why.lost.passed", count: start.nodes.count, ["nodes": nodes, "time": time])
-        default: say("why.lost.ordered", count: start.nodes.count, ["nodes": nodes, "time": time])
+            say("why.lost.passed", count: start.nodes.count, "nodes" => nodes, "time" => time)
+        default: say("why.lost.ordered", count: start.nodes.count, "nodes" => nodes, "time" => time)
         }
     }
 }

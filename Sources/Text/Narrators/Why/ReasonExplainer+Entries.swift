@@ -19,7 +19,7 @@ extension ReasonExplainer {
                 found == nil
                     ? "why.reason.notYet"
                     : isForgotten ? "why.reason.notRestored" : "why.reason.lacks",
-                ["node": node, "index": entry.index, "term": entry.term]), event: found)
+                "node" => node, "index" => entry.index, "term" => entry.term), event: found)
     }
 
     /// Why a follower needs a snapshot of the entries that its leader has compacted.
@@ -35,7 +35,8 @@ extension ReasonExplainer {
             }
         }
         let sentence = say(
-            "why.reason.unacknowledged", ["node": node, "index": compacted, "leader": event.node])
+            "why.reason.unacknowledged", "node" => node, "index" => compacted,
+            "leader" => event.node)
         return Reason(sentence: sentence, event: loss)
     }
 
@@ -46,7 +47,7 @@ extension ReasonExplainer {
             let origin = origin(of: entry, upTo: move(of: event))?.event, origin.step < event.step,
             origin.step != trigger?.step || history.world.access != nil
         else { return nil }
-        let sentence = say("why.reason.created", ["leader": origin.node, "index": entry.index])
+        let sentence = say("why.reason.created", "leader" => origin.node, "index" => entry.index)
         return Reason(sentence: sentence, event: origin)
     }
 

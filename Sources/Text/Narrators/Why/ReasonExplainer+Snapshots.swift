@@ -10,7 +10,7 @@ extension ReasonExplainer {
         case .store(.snapshotGenerated(let position, _)) where !history.world.isObserved:
             return Reason(
                 sentence: say(
-                    "why.reason.snapshotIsCopy", ["node": event.node, "index": position.index]),
+                    "why.reason.snapshotIsCopy", "node" => event.node, "index" => position.index),
                 event: history.event(numbered: event.cause)?.event)
         case _ where event.milestone == .snapshotSent:
             let snapshot: SnapshotProgress? = world(after: move(of: event)).snapshotAttempts.first {
@@ -33,7 +33,7 @@ extension ReasonExplainer {
             .transfer(.transferFailed(_, let receiver, false)):
             return interruption(ofTransferTo: receiver, before: event).map {
                 Reason(
-                    sentence: say("why.reason.transferInterrupted", ["node": receiver]), event: $0)
+                    sentence: say("why.reason.transferInterrupted", "node" => receiver), event: $0)
             }
         case .transfer(.replyDelivered):
             // The reply and the chunks that it asks for share a row, which is about the reply.
@@ -62,7 +62,7 @@ extension ReasonExplainer {
         let ends: NodeSet = [sender, receiver]
         let inFlight: [Int?] = world.network.flights.filter {
             $0.message.kind == .snapshot && [$0.message.from, $0.message.to] == ends
-        }.map(\.number)
+        }.map { $0.number }
         return last(after: start, end) { event in
             if let lost = event.lostMessage, lost.kind == .snapshot {
                 return [lost.from, lost.to] == ends
@@ -91,7 +91,8 @@ extension ReasonExplainer {
         return loss.map {
             Reason(
                 sentence: say(
-                    "why.reason.sentBefore", ["node": event.node, "step": l10n.step(of: previous)]),
+                    "why.reason.sentBefore", "node" => event.node, "step" => l10n.step(of: previous)
+                ),
                 event: $0
             )
         }

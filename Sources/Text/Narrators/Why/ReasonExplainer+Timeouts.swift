@@ -13,7 +13,7 @@ extension ReasonExplainer {
         let (reset, followed) = lastReset(before: timeout)
         // After a slow write, a node handles all of its queued messages and ticks at once.
         let isResetInSameStep = move(of: reset) > end
-        if isResetInSameStep { return Reason(sentence: say("why.reason.backlog", ["node": node])) }
+        if isResetInSameStep { return Reason(sentence: say("why.reason.backlog", "node" => node)) }
         let world = world(after: end)
         // A node that followed nobody was waiting for the outcome of an election.
         if followed == nil,
@@ -36,8 +36,8 @@ extension ReasonExplainer {
         }
         guard let reason, !missingPreVotes.isEmpty else { return reason }
         return Reason(
-            sentence: reason.sentence + " " + say("why.reason.preVoteFailed", ["node": node]),
-            event: reason.event, others: reason.others + missingPreVotes.map(\.event))
+            sentence: reason.sentence + " " + say("why.reason.preVoteFailed", "node" => node),
+            event: reason.event, others: reason.others + missingPreVotes.map { $0.event })
     }
 
     /// Points out that attached code has not made the node, or the one it voted for, the leader.
@@ -46,7 +46,7 @@ extension ReasonExplainer {
         guard let winner = candidates.first(where: { $0 != .none && world.isUnpromoted($0) }),
             let term = world.state(of: winner).term
         else { return nil }
-        return Reason(sentence: say("why.reason.notPromoted", ["node": winner, "term": term]))
+        return Reason(sentence: say("why.reason.notPromoted", "node" => winner, "term" => term))
     }
 
     /// Why there was no leader to reset a node's timer.
@@ -64,7 +64,7 @@ extension ReasonExplainer {
         // A simulated timeout names its last reset as its cause, which says this already.
         let isFirstTimeout = reset.number == 0 || reset.kind == .observed(.started)
         guard isFirstTimeout, !world.state(of: node).isSimulated else { return nil }
-        return Reason(sentence: say("why.reason.neverHeard", ["node": node]))
+        return Reason(sentence: say("why.reason.neverHeard", "node" => node))
     }
 
     /// The start of the election whose term a node has adopted since a step, if nobody won it.
@@ -137,7 +137,7 @@ extension ReasonExplainer {
             return event.node == candidate && event.stops
         }
         let (sentence, cause) = (
-            say("why.reason.noLeader", ["node": node, "term": term]),
+            say("why.reason.noLeader", "node" => node, "term" => term),
             decisive(failures, in: world.quorum(of: candidate))
         )
         let isSlow =
@@ -151,9 +151,9 @@ extension ReasonExplainer {
             SlowVotes(in: world)?.explanation(l10n),
         ]
         return Reason(
-            sentence: notes.compactMap(\.self).joined(separator: " "),
+            sentence: notes.compactMap { $0 }.joined(separator: " "),
             event: cause ?? interruption,
-            others: cause == nil ? [] : failures.map(\.event))
+            others: cause == nil ? [] : failures.map { $0.event })
     }
 
     /// What has kept each vote from a candidate since an event: the start of its campaign, or a

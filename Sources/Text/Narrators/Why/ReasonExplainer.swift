@@ -46,11 +46,11 @@ package struct ReasonExplainer: Localizing {
             }
             return reason(why: answer.candidate, lacks: index, of: log, at: asked)
         case .alreadyVoted where !answer.isPreVote:
-            return reason(say("why.reason.voted", ["node": event.node]), for: event) {
+            return reason(say("why.reason.voted", "node" => event.node), for: event) {
                 $0.castsVote(at: event.node, in: answer.term)
             }
         case .knowsLeader where !answer.isPreVote:
-            return reason(say("why.reason.knowsLeader", ["node": event.node]), for: event) {
+            return reason(say("why.reason.knowsLeader", "node" => event.node), for: event) {
                 $0.roleChange.map { $0.to == .leader && $0.term == answer.term } == true
             }
         case .staleTerm: return laterTerm(at: event)
@@ -73,7 +73,7 @@ package struct ReasonExplainer: Localizing {
     }
 
     private func laterTerm(at event: Event) -> Reason? {
-        reason(say("why.reason.laterTerm", ["node": event.node]), for: event) {
+        reason(say("why.reason.laterTerm", "node" => event.node), for: event) {
             $0.node == event.node && $0.raisesTerm
         }
     }
@@ -87,7 +87,7 @@ package struct ReasonExplainer: Localizing {
             return laterTerm(at: event)
         case .termLost(let term, let tally):
             // The last vote to go missing decides nothing if no candidate could have won anyway.
-            let (end, candidates) = (move(of: event), tally.results.map(\.candidate))
+            let (end, candidates) = (move(of: event), tally.results.map { $0.candidate })
             guard !candidates.contains(where: world(after: end).reachesMajority),
                 let start = history.lastEvent(
                     upTo: end, where: { $0.castsVote(at: candidates[0], in: term) }),
@@ -126,7 +126,7 @@ package struct ReasonExplainer: Localizing {
             return world(after: move(of: later) - 1).state(of: node).vote != NodeID.none
         }
         let sentence = say(
-            "why.reason.forgotVote", ["node": node, "step": l10n.step(of: first.event)])
+            "why.reason.forgotVote", "node" => node, "step" => l10n.step(of: first.event))
         return loss.map { Reason(sentence: sentence, event: $0) }
     }
 
@@ -147,7 +147,7 @@ package struct ReasonExplainer: Localizing {
             return Reason(sentence: say("why.reason.chance"), event: setting?.event)
         case .receiverDown where event.cause == 0:
             return Reason(
-                sentence: say("why.reason.down", ["node": to]), event: stop(of: to, upTo: end))
+                sentence: say("why.reason.down", "node" => to), event: stop(of: to, upTo: end))
         case .linkCut:
             guard let cut = history.event(numbered: event.cause)?.event else { return nil }
             // A partition sets every link, and so replaces the earlier cuts unless it repeats them.
@@ -160,13 +160,13 @@ package struct ReasonExplainer: Localizing {
             let isUp = world(after: end).state(of: to).isUp
             // If the receiver was down before the link was cut, the cut has changed nothing.
             if !isUp, let crash = stop(of: to, upTo: end), crash.number < cut.number {
-                return Reason(sentence: say("why.reason.downBefore", ["node": to]), event: crash)
+                return Reason(sentence: say("why.reason.downBefore", "node" => to), event: crash)
             }
             guard partition != nil || !isUp else { return nil }
             let sentence =
                 isUp
-                ? say("why.reason.stillCut", ["step": l10n.step(of: cut)])
-                : say("why.reason.alsoDown", ["node": to])
+                ? say("why.reason.stillCut", "step" => l10n.step(of: cut))
+                : say("why.reason.alsoDown", "node" => to)
             return Reason(sentence: sentence, event: partition ?? cut)
         case .dropped:
             let isOrdered = history.command(ofStep: event.step).map { $0.forces == .drop } ?? true
@@ -191,7 +191,7 @@ package struct ReasonExplainer: Localizing {
         }
         if let index = event.learnedCommit?.index {
             guard finder.cause(of: event).event?.commits(index) != true else { return nil }
-            return reason(say("why.reason.committed", ["index": index]), for: event) {
+            return reason(say("why.reason.committed", "index" => index), for: event) {
                 $0.commits(index)
             }
         }
@@ -202,7 +202,7 @@ package struct ReasonExplainer: Localizing {
         case .network(.sent(_, .snapshot, let peer)) where history.world.source.isAttached:
             return log(at: event).flatMap { reason(why: peer, needs: $0.base.index, at: event) }
         case .timer(.heartbeatDue) where event.cause == 0:
-            return reason(say("why.reason.leads", ["node": event.node]), for: event) {
+            return reason(say("why.reason.leads", "node" => event.node), for: event) {
                 $0.node == event.node && $0.roleChange?.to == .leader
             }
         default: return nil
@@ -223,7 +223,8 @@ package struct ReasonExplainer: Localizing {
                 of: history.current, before: end, where: { world, _ in isAcknowledged(world) }),
             let reply = history.lastEvent(upTo: first, where: { $0.kind.isFact })?.event
         else { return nil }
-        let sentence = say("why.reason.lateCommit", ["index": index, "step": l10n.step(of: reply)])
+        let sentence = say(
+            "why.reason.lateCommit", "index" => index, "step" => l10n.step(of: reply))
         return Reason(sentence: sentence, event: reply)
     }
 
@@ -239,7 +240,7 @@ package struct ReasonExplainer: Localizing {
             obstacle(between: entry, and: id, upTo: history.moves).map { (node: id, event: $0) }
         }
         let nodes = l10n.series(NodeSet(obstacles.map { $0.node }))
-        let sentence = say("why.reason.noMajority", ["index": index, "nodes": nodes])
+        let sentence = say("why.reason.noMajority", "index" => index, "nodes" => nodes)
         return decisive(obstacles, in: quorum).map { Reason(sentence: sentence, event: $0) }
     }
 
@@ -294,7 +295,7 @@ extension ReasonExplainer.Reason {
         let rest = others.filter { seen.insert($0.onset).inserted }.prefix(2).map {
             l10n.say(
                 "why.reason.also",
-                ["step": l10n.step(of: $0), "event": EventNarrator(l10n).sentence($0)])
+                "step" => l10n.step(of: $0), "event" => EventNarrator(l10n).sentence($0))
         }
         let cause = WhyExplainer(l10n).cause(WhyCause(kind: .earlier, event: event))
         return ([sentence, cause] + rest).joined(separator: " ")

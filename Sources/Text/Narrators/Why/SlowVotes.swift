@@ -1,3 +1,4 @@
+import Localization
 import RaftSim
 
 /// Settings under which even the best placed candidate needs about an election timeout, or more,
@@ -28,13 +29,13 @@ package struct SlowVotes: Hashable, Sendable {
 
     /// For the second line of a headline.
     func remark(_ l10n: Localizer) -> String {
-        l10n.say("slow.remark", ["span": span, "low": timeouts.low, "high": timeouts.high])
+        l10n.say("slow.remark", "span" => span, "low" => timeouts.low, "high" => timeouts.high)
     }
 
     package func explanation(_ l10n: Localizer) -> String {
         l10n.say(
             disk > network ? "slow.disks" : "slow.network",
-            ["span": span, "low": timeouts.low, "high": timeouts.high])
+            "span" => span, "low" => timeouts.low, "high" => timeouts.high)
     }
 
     private var span: Duration { (network + disk).roundedDown }

@@ -1,3 +1,4 @@
+import Localization
 import RaftSim
 
 /// Words the causes and effects of an event, and the questions that `why` answers.
@@ -9,11 +10,11 @@ package struct WhyExplainer: Localizing {
     /// The subject of a question, as a label for the step in the history that answers it.
     package func subject(of question: WhyQuestion) -> String {
         switch question {
-        case .vote(let node, _): say("why.vote2", ["node": node])
-        case .commit(let index), .entry(let index, _): say("why.commitOf", ["index": index])
+        case .vote(let node, _): say("why.vote2", "node" => node)
+        case .commit(let index), .entry(let index, _): say("why.commitOf", "index" => index)
         case .leader: say("why.theLeader")
         case .steppedDown(let node):
-            node.map { say("why.steppedDown", ["value": $0]) } ?? say("why.steppedDown2")
+            node.map { say("why.steppedDown", "value" => $0) } ?? say("why.steppedDown2")
         case .message(let number): "m\(number)"
         case .node(let node), .win(let node), .lost(let node): l10n.name(node)
         }
@@ -22,7 +23,7 @@ package struct WhyExplainer: Localizing {
     /// How a node lost its leadership.
     package func subject(ofEnd event: Event) -> String {
         switch event.kind {
-        case .order(.crashed), .observed(.killed): say("why.crashedAsLeader", ["node": event.node])
+        case .order(.crashed), .observed(.killed): say("why.crashedAsLeader", "node" => event.node)
         default: subject(of: .steppedDown(event.node))
         }
     }
@@ -32,15 +33,15 @@ package struct WhyExplainer: Localizing {
     package func neverSteppedDown(_ node: NodeID?, leads: Bool, gaveUp: [NodeID]) -> String {
         let gaveUp =
             gaveUp.isEmpty
-            ? "" : "; " + say("why.gaveUpAsking", ["nodes": l10n.list(NodeSet(gaveUp))])
+            ? "" : "; " + say("why.gaveUpAsking", "nodes" => l10n.list(NodeSet(gaveUp)))
         guard let node else { return say("why.nobodyHasSteppedDown") + gaveUp }
         return leads
-            ? say("why.stillLeads", ["node": node]) : say("why.neverLed", ["node": node]) + gaveUp
+            ? say("why.stillLeads", "node" => node) : say("why.neverLed", "node" => node) + gaveUp
     }
 
     /// Says that a node is frozen, or else that it is down.
     func stopped(_ id: NodeID, isFrozen: Bool) -> String {
-        say(isFrozen ? "why.isFrozenAliveBut" : "why.isDown", ["id": id])
+        say(isFrozen ? "why.isFrozenAliveBut" : "why.isDown", "id" => id)
     }
 
     /// What made something happen, in one sentence.
@@ -49,22 +50,22 @@ package struct WhyExplainer: Localizing {
         switch cause.kind {
         case .message(let number, let kind, let from):
             let location =
-                (cause.sent ?? event).map { " " + say("why.atStep", ["step": l10n.step(of: $0)]) }
+                (cause.sent ?? event).map { " " + say("why.atStep", "step" => l10n.step(of: $0)) }
                 ?? ""
             return say(
                 "why.becauseOfSentBy",
-                ["number": number, "kind": l10n.name(kind), "from": from, "place": location])
+                "number" => number, "kind" => l10n.name(kind), "from" => from, "place" => location)
         case .request(let number):
-            return say("why.becauseOfRequest", ["number": number])
-                + (event.map { say("why.step", ["step": l10n.step(of: $0)]) } ?? ".")
+            return say("why.becauseOfRequest", "number" => number)
+                + (event.map { say("why.step", "step" => l10n.step(of: $0)) } ?? ".")
         case .timer:
-            return event.map { say("why.becauseNothingHasSet", ["step": l10n.step(of: $0)]) }
+            return event.map { say("why.becauseNothingHasSet", "step" => l10n.step(of: $0)) }
                 ?? say("why.becauseNobodyWasHeard")
         case .earlier:
             guard let event else { return noCause }
             let sentence = EventNarrator(l10n).sentence(event)
             return withoutDoubledPunctuation(
-                say("why.becauseOfStep", ["step": l10n.step(of: event), "kind": sentence]))
+                say("why.becauseOfStep", "step" => l10n.step(of: event), "kind" => sentence))
         case .outside: return noCause
         }
     }
@@ -74,7 +75,7 @@ package struct WhyExplainer: Localizing {
         guard case .network(.delivered(_, _, let from)) = subject.kind, let sent = cause.sent,
             let event = cause.event, event.number != sent.number
         else { return self.cause(cause) }
-        let sending = say("why.sentAt", ["from": from, "step": l10n.step(of: sent)])
+        let sending = say("why.sentAt", "from" => from, "step" => l10n.step(of: sent))
         // What attached code reports in a step need not be why it sent the message.
         if case .observed = event.kind { return sending }
         return sending + " "
@@ -83,7 +84,7 @@ package struct WhyExplainer: Localizing {
 
     /// Words a sentence as the effect of an event.
     package func effect(_ sentence: String) -> String {
-        withoutDoubledPunctuation(say("why.then", ["sentence": sentence]))
+        withoutDoubledPunctuation(say("why.then", "sentence" => sentence))
     }
 
     /// Drops the final period if the sentence ends by quoting a question.
@@ -99,10 +100,10 @@ package struct WhyExplainer: Localizing {
     /// The hint for `W`: the question that it would answer.
     package func hint(_ question: WhyQuestion) -> String {
         switch question {
-        case .entry(let index, _): say("why.whyIsNotCommitted", ["index": index])
-        case .commit(let index): say("why.aboutEntry", ["index": index])
-        case .win(let node): say("why.whatNeedsToLead", ["node": node])
-        case .lost(let node): say("defeat.hint", ["node": node])
+        case .entry(let index, _): say("why.whyIsNotCommitted", "index" => index)
+        case .commit(let index): say("why.aboutEntry", "index" => index)
+        case .win(let node): say("why.whatNeedsToLead", "node" => node)
+        case .lost(let node): say("defeat.hint", "node" => node)
         default: say("why.whyNobodyLeads")
         }
     }

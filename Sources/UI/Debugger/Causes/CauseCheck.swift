@@ -1,3 +1,4 @@
+import Localization
 import Narrators
 import RaftSim
 
@@ -222,7 +223,7 @@ package struct CauseCheck: Sendable {
         let similar: String =
             recurrence.map {
                 let text = EventNarrator(brief).sentence($0)
-                return l10n.say("why.check.similar", ["time": l10n.time($0.time), "event": text])
+                return l10n.say("why.check.similar", "time" => l10n.time($0.time), "event" => text)
             } ?? l10n.say("why.check.stillStalls")
         switch verdict {
         case .confirmed:
@@ -232,7 +233,7 @@ package struct CauseCheck: Sendable {
             // An action only exposes a bug.
             return (effect.isViolation ? l10n.say("why.check.exposed") : author) + " "
                 + l10n.say(
-                    "why.check.confirmed", count: replays, ["effect": name, "action": action])
+                    "why.check.confirmed", count: replays, "effect" => name, "action" => action)
         case .otherFault(let fault), .either(let fault):
             let sentence =
                 fault.event.kind.changesSettings
@@ -241,24 +242,22 @@ package struct CauseCheck: Sendable {
             if suspects[0].count > 1 {
                 return l10n.say(
                     "why.check.either",
-                    [
-                        "effect": name, "step": l10n.step(of: fault.event), "fault": sentence,
-                        "similar": similar,
-                    ])
+                    "effect" => name, "step" => l10n.step(of: fault.event), "fault" => sentence,
+                    "similar" => similar)
             }
             let start =
-                recurrence == nil ? "" : l10n.say("why.check.notNeeded", ["similar": similar]) + " "
+                recurrence == nil ? "" : l10n.say("why.check.notNeeded", "similar" => similar) + " "
             return start
                 + l10n.say(
                     action.isEmpty || recurrence != nil
                         ? "why.check.fault" : "why.check.otherFault",
-                    ["effect": name, "step": l10n.step(of: fault.event), "fault": sentence])
+                    "effect" => name, "step" => l10n.step(of: fault.event), "fault" => sentence)
         case _ where action.isEmpty: return nil
-        case nil: return l10n.say("why.check.running", ["effect": name])
-        case .unchecked: return l10n.say("why.check.unchecked", ["effect": name])
-        case .chance: return l10n.say("why.check.chance", ["effect": name])
+        case nil: return l10n.say("why.check.running", "effect" => name)
+        case .unchecked: return l10n.say("why.check.unchecked", "effect" => name)
+        case .chance: return l10n.say("why.check.chance", "effect" => name)
         case .noSingleCause:
-            return l10n.say("why.check.noSingleCause", ["effect": name, "similar": similar])
+            return l10n.say("why.check.noSingleCause", "effect" => name, "similar" => similar)
         }
     }
 }

@@ -1,3 +1,4 @@
+import Localization
 import Narrators
 import RaftSim
 
@@ -51,7 +52,7 @@ package struct WhyEffect: Sendable {
         (self.event, self.moves, signature) = (event, moves, Self.signature(of: event))
         command = signature.entries.flatMap { world.command(at: $0.upperBound, on: event.node) }
         electionTimeout = world.options.tick * world.options.election
-        otherSide = world.nodes.map(\.id).filter {
+        otherSide = world.nodes.map { $0.id }.filter {
             event.node != .none && world.network[$0, event.node].isCut
                 && world.network[event.node, $0].isCut
         }
@@ -85,8 +86,8 @@ package struct WhyEffect: Sendable {
 
     package func name(_ l10n: Localizer) -> String {
         isAbsence
-            ? l10n.say("why.check.stall", ["index": signature.entries?.upperBound ?? 0])
-            : l10n.say("why.check.event", ["step": l10n.step(of: event)])
+            ? l10n.say("why.check.stall", "index" => signature.entries?.upperBound ?? 0)
+            : l10n.say("why.check.event", "step" => l10n.step(of: event))
     }
 
     /// The times that count as about the same. A randomized timeout may be twice the shortest one.

@@ -64,7 +64,7 @@ package struct WhyLink {
             }
         if case .otherFault(let fault)? = step?.check?.verdict { cause.event = fault.event }
         let verdict = step?.check?.sentence(author: author, in: history, l10n)
-        let parts = [reason?.text(l10n), verdict].compactMap(\.self)
+        let parts = [reason?.text(l10n), verdict].compactMap { $0 }
         if !parts.isEmpty { explanation = parts.joined(separator: " ") }
     }
 

@@ -1,3 +1,4 @@
+import Localization
 import Narrators
 import RaftSim
 
@@ -24,17 +25,16 @@ package struct OrderedDelivery {
 
     package func sentence(_ l10n: Localizer) -> String {
         let names: [String] = earlier.map {
-            l10n.say("delivery.message", ["number": $0.number, "kind": l10n.name($0.message.kind)])
+            l10n.say(
+                "delivery.message", "number" => $0.number, "kind" => l10n.name($0.message.kind))
         }
         let range: String = l10n.say(
             "delivery.many",
-            ["count": names.count, "first": names[0], "last": names[names.count - 1]])
+            "count" => names.count, "first" => names[0], "last" => names[names.count - 1])
         let reorder = Command.link(link, LinkFaults(ordered: false))
         return l10n.say(
             "delivery.inOrder", count: names.count,
-            [
-                "messages": names.count > Self.mostNames ? range : l10n.series(names),
-                "undo": l10n.key(.visitedBack), "line": l10n.nodeNames.displaying("\(reorder)"),
-            ])
+            "messages" => names.count > Self.mostNames ? range : l10n.series(names),
+            "undo" => l10n.key(.visitedBack), "line" => l10n.nodeNames.displaying("\(reorder)"))
     }
 }

@@ -21,16 +21,18 @@ package struct ParsedLine: Hashable, Sendable, CustomStringConvertible {
     package init(_ command: Command) { self.init(SessionLine(command)) }
 
     /// Reads a line that was typed, or that a history keeps as text.
-    package init(parsing text: String, isAttached: Bool) {
+    package init(parsing text: String, isAttached: Bool, isTyped: Bool = false) {
         self.text = text
+        var parser = SessionParser()
+        if isTyped { parser.numberLimit = NumberLimit.typed }
         do {
-            let read = try SessionParser().parseLineAsWritten(Array(text.utf8))
+            let read = try parser.parseLineAsWritten(Array(text.utf8))
             scriptLine = read?.line
             namesTimeLimit = read?.namesTimeLimit ?? false
         } catch {
             scriptError = error
         }
-        if isAttached { attached = text.split(whereSeparator: \.isWhitespace) }
+        if isAttached { attached = text.split(whereSeparator: { $0.isWhitespace }) }
     }
 
     package var script: Command? { scriptLine?.command }

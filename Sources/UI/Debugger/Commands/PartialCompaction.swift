@@ -1,3 +1,4 @@
+import Localization
 import Narrators
 import RaftSim
 
@@ -29,6 +30,6 @@ package struct PartialCompaction {
     package func sentence(_ l10n: Localizer) -> String {
         l10n.say(
             needsSnapshot ? "notice.compactedToSnapshot" : "notice.compactedToApplied",
-            ["node": node, "reached": reached, "asked": requested, "limit": limit])
+            "node" => node, "reached" => reached, "asked" => requested, "limit" => limit)
     }
 }

@@ -1,3 +1,4 @@
+import Localization
 import Narrators
 import RaftSim
 import RaftTrials
@@ -19,18 +20,18 @@ package struct GivenLogsFormatter: Localizing {
     package func message(_ refusal: GivenLogs.Refusal) -> String {
         switch refusal {
         case .noLogs: say("logs.usage")
-        case .unknownWord(let word): say("logs.unknownWord", ["word": word])
-        case .unclear(let row): say("logs.unclear", ["row": row])
-        case .hole: say("logs.impossible", ["reason": say("logs.hole")])
-        case .tooManyNodes: say("logs.tooManyNodes", ["most": GivenLogs.mostNodes])
-        case .tooManyEntries: say("logs.tooManyEntries", ["most": GivenLogs.mostEntries])
-        case .termOutOfRange: say("logs.termOutOfRange", ["most": GivenLogs.highestTerm])
+        case .unknownWord(let word): say("logs.unknownWord", "word" => word)
+        case .unclear(let row): say("logs.unclear", "row" => row)
+        case .hole: say("logs.impossible", "reason" => say("logs.hole"))
+        case .tooManyNodes: say("logs.tooManyNodes", "most" => GivenLogs.mostNodes)
+        case .tooManyEntries: say("logs.tooManyEntries", "most" => GivenLogs.mostEntries)
+        case .termOutOfRange: say("logs.termOutOfRange", "most" => GivenLogs.highestTerm)
         case .badValue(let name, let value):
-            say("logs.badValue", ["name": name, "value": value, "right": expectation(of: name)])
-        case .badName(let names): say("logs.badName", ["names": names])
+            say("logs.badValue", "name" => name, "value" => value, "right" => expectation(of: name))
+        case .badName(let names): say("logs.badName", "names" => names)
         case .leaderIsDown: say("logs.leaderIsDown")
         case .commitNeedsLeader: say("logs.commitNeedsLeader")
-        case .cannotCommit(let index): say("logs.cannotCommit", ["index": index])
+        case .cannotCommit(let index): say("logs.cannotCommit", "index" => index)
         case .impossible(let reason): message(reason)
         case .notPlayed: say("logs.notPlayed")
         }
@@ -42,7 +43,7 @@ package struct GivenLogsFormatter: Localizing {
         case "down": say("logs.expectsNodes")
         case "commit": say("logs.expectsIndex")
         case "rules": RuleSet.allCases.map { $0.rawValue }.joined(separator: ", ")
-        default: say("logs.expectsTerms", ["most": GivenLogs.highestTerm])
+        default: say("logs.expectsTerms", "most" => GivenLogs.highestTerm)
         }
     }
 
@@ -51,20 +52,21 @@ package struct GivenLogsFormatter: Localizing {
         switch impossibility {
         case .undecided: return say("logs.undecided")
         case .fallingTerm(let node, let index):
-            reason = say("logs.fallingTerm", ["node": name(node), "index": index])
+            reason = say("logs.fallingTerm", "node" => name(node), "index" => index)
         case .differentPrefixes(let one, let other, let term):
             reason = say(
-                "logs.differentPrefixes", ["node": name(one), "other": name(other), "term": term])
+                "logs.differentPrefixes", "node" => name(one), "other" => name(other),
+                "term" => term)
         case .entryAfterCurrentTerm(let node):
-            reason = say("logs.entryAfterCurrentTerm", ["node": name(node)])
+            reason = say("logs.entryAfterCurrentTerm", "node" => name(node))
         case .tooFewVotes(let term, let voters, let needed):
             reason = l10n.say(
                 "logs.tooFewVotes", count: voters.count,
-                ["term": term, "nodes": l10n.series(voters.map(name)), "needed": needed])
+                "term" => term, "nodes" => l10n.series(voters.map(name)), "needed" => needed)
         case .leaderLacksEntry(let node, let term):
-            reason = say("logs.leaderLacksEntry", ["node": name(node), "term": term])
+            reason = say("logs.leaderLacksEntry", "node" => name(node), "term" => term)
         }
-        return say("logs.impossible", ["reason": reason])
+        return say("logs.impossible", "reason" => reason)
     }
 
     private func name(_ node: NodeID) -> String {

@@ -1,3 +1,4 @@
+import Localization
 import Narrators
 import RaftSim
 import RaftTrials
@@ -13,7 +14,7 @@ package struct VerdictFormatter: Localizing {
         let losers: [ElectionChance] = (ElectionOutlook(world)?.chances ?? []).filter {
             if case .canWin = $0.outcome { false } else { true }
         }
-        outsiders = NodeSet(losers.map(\.node))
+        outsiders = NodeSet(losers.map { $0.node })
     }
 
     /// The safe entries, and then each run of the others.
@@ -30,31 +31,30 @@ package struct VerdictFormatter: Localizing {
         let count: Int = indexes.count
         let entries: String = l10n.capitalized(l10n.entries(indexes))
         return switch verdict {
-        case .safe: l10n.say("verdicts.safe", count: count, ["entries": entries])
+        case .safe: l10n.say("verdicts.safe", count: count, "entries" => entries)
         case .open(let rival):
             l10n.say(
                 outsiders.contains(rival) ? "verdicts.openLater" : "verdicts.open", count: count,
-                ["entries": entries, "term": term, "node": rival])
+                "entries" => entries, "term" => term, "node" => rival)
         case .doomed:
-            l10n.say("verdicts.doomed", count: count, ["entries": entries, "term": term])
+            l10n.say("verdicts.doomed", count: count, "entries" => entries, "term" => term)
         }
     }
 
     package func offer(toLose entry: Position) -> String {
-        say("verdicts.offer", ["index": entry.index, "term": entry.term])
+        say("verdicts.offer", "index" => entry.index, "term" => entry.term)
     }
 
     /// The caption after one term of a loss.
     func caption(of led: LedTerm, overwriting overwritten: NodeSet) -> String {
         let voters: String = l10n.series(led.voters)
         guard !overwritten.isEmpty else {
-            return say("verdicts.wins", ["node": led.leader, "term": led.term, "voters": voters])
+            return say(
+                "verdicts.wins", "node" => led.leader, "term" => led.term, "voters" => voters)
         }
         return l10n.say(
             "verdicts.overwrites", count: overwritten.count,
-            [
-                "node": led.leader, "term": led.term, "voters": voters,
-                "nodes": l10n.series(overwritten),
-            ])
+            "node" => led.leader, "term" => led.term, "voters" => voters,
+            "nodes" => l10n.series(overwritten))
     }
 }

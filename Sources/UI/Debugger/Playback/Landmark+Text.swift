@@ -1,3 +1,4 @@
+import Localization
 import Narrators
 import RaftSim
 
@@ -36,15 +37,15 @@ extension Landmark {
     /// Describes the landmark that the user jumped to.
     package func name(_ l10n: Localizer) -> String {
         switch self {
-        case .sent(let message): l10n.say("notice.wasSent", ["message": message])
-        case .arrived(let message): l10n.say("notice.arrived", ["message": message])
+        case .sent(let message): l10n.say("notice.wasSent", "message" => message)
+        case .arrived(let message): l10n.say("notice.arrived", "message" => message)
         case .proposed(let index, let term):
-            term.map { l10n.say("notice.entryWasProposed", ["index": index, "value": $0]) }
-                ?? l10n.say("notice.entryWasProposed2", ["index": index])
-        case .committed(let index): l10n.say("notice.entryWasCommitted", ["index": index])
+            term.map { l10n.say("notice.entryWasProposed", "index" => index, "value" => $0) }
+                ?? l10n.say("notice.entryWasProposed2", "index" => index)
+        case .committed(let index): l10n.say("notice.entryWasCommitted", "index" => index)
         case .applied(let index, let node):
-            node.map { l10n.say("notice.entryWasAppliedOn", ["index": index, "node": $0]) }
-                ?? l10n.say("notice.entryWasApplied", ["index": index])
+            node.map { l10n.say("notice.entryWasAppliedOn", "index" => index, "node" => $0) }
+                ?? l10n.say("notice.entryWasApplied", "index" => index)
         }
     }
 
@@ -52,11 +53,11 @@ extension Landmark {
     package func whyMissing(in history: History, _ l10n: Localizer) -> String {
         switch self {
         case .arrived(let message) where history.move(of: .sent(message: message)) != nil:
-            return l10n.say("notice.isStillOnIts", ["message": message])
+            return l10n.say("notice.isStillOnIts", "message" => message)
         case .sent(let message), .arrived(let message):
-            return l10n.say("notice.noMessageWasSent", ["message": message])
+            return l10n.say("notice.noMessageWasSent", "message" => message)
         case .proposed, .committed, .applied:
-            return l10n.say("notice.notOnThisBranch", ["landmark": name(l10n)])
+            return l10n.say("notice.notOnThisBranch", "landmark" => name(l10n))
         }
     }
 }
@@ -66,6 +67,6 @@ extension History {
     package func describeArrival(at landmark: Landmark, _ l10n: Localizer) -> String {
         guard case .arrived(let message) = landmark else { return landmark.name(l10n) }
         let isLost = events[lastMove].contains { $0.lostMessage?.number == message }
-        return isLost ? l10n.say("notice.wasLostHere", ["message": message]) : landmark.name(l10n)
+        return isLost ? l10n.say("notice.wasLostHere", "message" => message) : landmark.name(l10n)
     }
 }

@@ -1,3 +1,4 @@
+import Localization
 import Narrators
 import RaftSim
 
@@ -223,9 +224,9 @@ package struct Player: Sendable {
         findChanges(l10n)
         if world.pace == .manual { throw Notice(world.adviceAtManualPace(l10n)[0]) }
         let missed = l10n.say(
-            "notice.notWithin", ["condition": condition, "span": Command.patience])
+            "notice.notWithin", "condition" => condition, "span" => Command.patience)
         guard world.awaitsManualTimeout else { throw .error(missed) }
-        throw .error(missed + "; " + l10n.say("manual.notice", ["key": l10n.key(.campaign)]))
+        throw .error(missed + "; " + l10n.say("manual.notice", "key" => l10n.key(.campaign)))
     }
 
     /// Runs on to a time that is not before the cursor, and pauses there.
@@ -243,7 +244,7 @@ package struct Player: Sendable {
     /// Why the cursor cannot go to this time; nil if it can.
     package func refusal(toReach time: VirtualTime, _ l10n: Localizer) -> String? {
         guard time <= history.branch.tip.time + Command.patience else {
-            return l10n.say("notice.tooFar", ["span": Command.patience])
+            return l10n.say("notice.tooFar", "span" => Command.patience)
         }
         let isStopped = time > world.now && history.isAtTip && world.verdict.isStopped
         return isStopped ? ErrorFormatter(l10n).message(.invariantBroken) : nil

@@ -1,3 +1,4 @@
+import Localization
 import Narrators
 
 /// Formats the playback speed.
@@ -13,18 +14,18 @@ package struct SpeedFormatter: Localizing {
         guard tempo.doublings != 0 else { return forms("status.slowMotion") }
         return forms(
             tempo.doublings > 0 ? "speed.raisedLabel" : "speed.loweredLabel",
-            ["factor": 1 << abs(tempo.doublings)])
+            "factor" => 1 << abs(tempo.doublings))
     }
 
     func notice(_ tempo: Tempo) -> String {
-        guard tempo.isAutomatic else { return say("notice.speed", ["new": ratio(tempo)]) }
+        guard tempo.isAutomatic else { return say("notice.speed", "new" => ratio(tempo)) }
         let factor: Int = 1 << abs(tempo.doublings)
         return switch tempo.doublings {
         case 0: say("speed.usual")
         case -1: say("speed.half")
         case 1: say("speed.twice")
-        case ..<0: say("speed.lowered", ["factor": factor])
-        default: say("speed.raised", ["factor": factor])
+        case ..<0: say("speed.lowered", "factor" => factor)
+        default: say("speed.raised", "factor" => factor)
         }
     }
 
@@ -40,12 +41,12 @@ package struct SpeedFormatter: Localizing {
     private func labels(slowdown: Double) -> [String] {
         if slowdown == 1 { return forms("rows.realTime") }
         return slowdown > 1
-            ? forms("rows.slower", ["factor": Self.decimal(slowdown)])
-            : forms("speed.faster", ["factor": Self.decimal(1 / slowdown)])
+            ? forms("rows.slower", "factor" => Self.decimal(slowdown))
+            : forms("speed.faster", "factor" => Self.decimal(1 / slowdown))
     }
 
     /// With at most two decimal places.
     private static func decimal(_ number: Double) -> String {
-        (Int((number * 100).rounded()) * 10_000).millionths
+        (Int64((number * 100).rounded()) * 10_000).millionths
     }
 }

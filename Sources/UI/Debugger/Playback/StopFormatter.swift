@@ -1,3 +1,4 @@
+import Localization
 import Narrators
 import RaftSim
 
@@ -16,8 +17,8 @@ package struct StopFormatter: Localizing {
     package func notice(_ stop: ConditionStop, after span: String? = nil) -> Notice {
         let condition: String = reason(stop)
         return Notice(
-            span.map { say("notice.stoppedAfter", ["condition": condition, "span": $0]) }
-                ?? say("notice.stopped", ["condition": condition]))
+            span.map { say("notice.stoppedAfter", "condition" => condition, "span" => $0) }
+                ?? say("notice.stopped", "condition" => condition))
     }
 
     /// The first reason for the stop. Below it are the others, or else what has happened.
@@ -25,12 +26,12 @@ package struct StopFormatter: Localizing {
         let first: String = stop.parts.first.map(headlineText) ?? "\(stop.condition)"
         let others: String = stop.parts.dropFirst().map(text).joined(separator: "; ")
         return Headline(
-            say("stop.headline", ["reason": first]), more: others.isEmpty ? news : others)
+            say("stop.headline", "reason" => first), more: others.isEmpty ? news : others)
     }
 
     /// Where room is short, the old and the new value matter more than the condition.
     private func headlineText(of part: ConditionStop.Part) -> String {
-        guard l10n.brevity > 0, let change = part.values.first(where: \.hasChanged) else {
+        guard l10n.brevity > 0, let change = part.values.first(where: { $0.hasChanged }) else {
             return text(of: part)
         }
         return text(of: change, in: part.condition)
@@ -53,10 +54,10 @@ package struct StopFormatter: Localizing {
         guard !details.isEmpty else { return condition }
         var shown: [String] = Array(details.prefix(Self.mostDetails))
         if details.count > shown.count {
-            shown.append(say("stop.more", ["count": details.count - shown.count]))
+            shown.append(say("stop.more", "count" => details.count - shown.count))
         }
         return say(
-            "stop.part", ["condition": condition, "details": shown.joined(separator: ", ")])
+            "stop.part", "condition" => condition, "details" => shown.joined(separator: ", "))
     }
 
     /// A message has the name that it has elsewhere on the screen.
@@ -78,13 +79,13 @@ package struct StopFormatter: Localizing {
         }
         let new: String = shown(value.new)
         guard value.hasChanged, let old = value.old else {
-            return say("finding.fieldIs", ["field": value.name, "value": new])
+            return say("finding.fieldIs", "field" => value.name, "value" => new)
         }
-        return say("stop.changed", ["field": value.name, "old": shown(old), "new": new])
+        return say("stop.changed", "field" => value.name, "old" => shown(old), "new" => new)
     }
 
     private func text(of message: SentMessage) -> String {
-        say("stop.message", ["number": message.number, "from": message.from, "to": message.to])
+        say("stop.message", "number" => message.number, "from" => message.from, "to" => message.to)
     }
 
     /// Confirms `stop when`. If that has replaced a condition, it shows the line that keeps both.
@@ -95,10 +96,10 @@ package struct StopFormatter: Localizing {
         var text: String = say("notice.stopArmed")
         if let old, !lost.isEmpty {
             let both = Command.stopWhen(.or(lost + new.alternatives))
-            text = say("stop.replaced", ["old": old, "line": both])
+            text = say("stop.replaced", "old" => old, "line" => both)
         }
         guard let node = new.stranger(in: world) else { return text }
         let last = NodeID(world.nodes.count)
-        return say("explore.noSuchNode", ["node": node, "last": last]) + "; " + text
+        return say("explore.noSuchNode", "node" => node, "last" => last) + "; " + text
     }
 }

@@ -1,3 +1,4 @@
+import Localization
 import Narrators
 import RaftSim
 
@@ -75,7 +76,7 @@ package struct UpcomingEvents: Sendable {
     package func summary(under rules: RuleSet, _ l10n: Localizer) -> String? {
         if hasEnded, events.isEmpty { return l10n.say("notice.nothingHappens") }
         let isIdle = !hasEnded && events.allSatisfy { $0.kind.isIdle(under: rules) }
-        return isIdle ? l10n.say("linear.nothingButTimersAnd", ["time": l10n.time(horizon)]) : nil
+        return isIdle ? l10n.say("linear.nothingButTimersAnd", "time" => l10n.time(horizon)) : nil
     }
 
     /// Whether the forecast is still valid for this moment, level of detail and row count.

@@ -33,7 +33,7 @@ package struct CounterexampleNarrator: Localizing {
         narrator.narrateVerdict()
         if case .neverAtRest(let failure) = story.failure {
             narrator.run(.narration(.expect(story.ending)), isTold: false)
-            narrator.narrate([say("tale.unrest", ["reason": failure.map(plainReason) ?? ""])])
+            narrator.narrate([say("tale.unrest", "reason" => failure.map(plainReason) ?? "")])
         }
         for text in BugNarrator(l10n).closing(with: bugs, after: ending) {
             narrator.turnPage()
@@ -41,19 +41,19 @@ package struct CounterexampleNarrator: Localizing {
         }
         let title =
             bugs.count == 1
-            ? say("tale.titleBug", ["name": bugs[0].name])
-            : ending.map { say("tale.title", ["invariant": l10n.name($0.invariant)]) }
+            ? say("tale.titleBug", "name" => bugs[0].name)
+            : ending.map { say("tale.title", "invariant" => l10n.name($0.invariant)) }
                 ?? say("tale.titleUnrest")
         let length = SearchFormatter(l10n).length(
             commands: story.commands.count, steps: story.steps)
         let note = say(
             story.isDeterministic ? "shorten.certain" : "shorten.byChance",
-            ["length": length, "weight": story.cost])
+            "length" => length, "weight" => story.cost)
         let head: [String] = [
             "\(Command.header)", "\(Narration.title(title))", "# " + note,
             "\(Command.cluster(story.cluster))",
         ]
-        return (head + narrator.lines.map(\.description)).joined(separator: "\n") + "\n"
+        return (head + narrator.lines.map { $0.description }).joined(separator: "\n") + "\n"
     }
 
     /// Describes the cluster, and the options that a reader needs to know about.
@@ -61,17 +61,15 @@ package struct CounterexampleNarrator: Localizing {
         let options = cluster.options
         let outsiders = NodeSet(first: cluster.nodes).subtracting(cluster.configuration.members)
         var sentences = [say("tale.cluster", count: cluster.nodes)]
-        sentences += cluster.learners.map { say("tale.isLearner", ["node": $0]) }
-        sentences += outsiders.map { say("tale.isOutside", ["node": $0]) }
+        sentences += cluster.learners.map { say("tale.isLearner", "node" => $0) }
+        sentences += outsiders.map { say("tale.isOutside", "node" => $0) }
         let voters = cluster.configuration.voters
         if voters.count < cluster.nodes {
             sentences.append(
                 say(
                     "tale.majority",
-                    [
-                        "count": Quorum(of: Configuration(voters: voters)).needed,
-                        "voters": l10n.series(voters),
-                    ]))
+                    "count" => Quorum(of: Configuration(voters: voters)).needed,
+                    "voters" => l10n.series(voters)))
         }
         if options.rules != .default {
             sentences.append(say(.member(options.rules.rawValue, of: "tale.rules")))
@@ -85,7 +83,7 @@ package struct CounterexampleNarrator: Localizing {
             let value = row.text(in: options)
             guard value != row.defaultText, value != "0" else { continue }
             sentences.append(
-                say(.member(row.name, of: "tale.option"), count: Int(value), ["value": value]))
+                say(.member(row.name, of: "tale.option"), count: Int(value), "value" => value))
         }
         return sentences
     }
@@ -93,7 +91,7 @@ package struct CounterexampleNarrator: Localizing {
     private func plainReason(_ failure: LivenessFailure) -> String {
         switch failure {
         case .leaders(0): say("tale.noLeader")
-        case .notDeleted(let node): say("tale.notDeleted", ["node": node])
+        case .notDeleted(let node): say("tale.notDeleted", "node" => node)
         default: SearchFormatter(l10n).reason(failure)
         }
     }
@@ -115,7 +113,7 @@ package struct CounterexampleNarrator: Localizing {
         }
         for (index, step) in path.steps.enumerated() {
             narrator.begin(
-                with: say("explore.step", ["number": index + 1, "all": path.steps.count]))
+                with: say("explore.step", "number" => index + 1, "all" => path.steps.count))
             for command in step { narrator.run(command) }
             narrator.turnPage()
         }

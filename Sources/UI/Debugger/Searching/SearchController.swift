@@ -1,3 +1,4 @@
+import Localization
 import Narrators
 import RaftSim
 import RaftTrials
@@ -59,7 +60,8 @@ package struct SearchController: Sendable {
         bounds.states = SearchController.maxStates
         var text = query
         while let word = text.split(separator: " ").last,
-            let name = SearchBounds.Name.allCases.first(where: { word.hasPrefix("\($0)=") })
+            let name = SearchBounds.Name.allCases.first(where: { word.hasPrefix("\($0.rawValue)=") }
+            )
         {
             guard let value = Int(word.dropFirst(name.rawValue.count + 1)),
                 name.range.contains(value)
@@ -90,7 +92,7 @@ package struct SearchController: Sendable {
         job.whatIf?.advance()
         if let whatIf = job.whatIf {
             return whatIf.isDone
-                ? nil : Notice(l10n.say("whatIf.progress", ["percent": whatIf.percentage]))
+                ? nil : Notice(l10n.say("whatIf.progress", "percent" => whatIf.percentage))
         }
         job.shrinker?.advance(with: executor)
         job.explorer?.advance(with: executor)
@@ -99,7 +101,7 @@ package struct SearchController: Sendable {
         let formatter = SearchFormatter(l10n)
         let progress =
             job.shrinker.map(formatter.progress) ?? job.explorer.map(formatter.progress) ?? ""
-        return Notice(l10n.say("explore.untilEscape", ["progress": progress]))
+        return Notice(l10n.say("explore.untilEscape", "progress" => progress))
     }
 
     /// Ends the search and returns what it has found so far.
@@ -115,9 +117,9 @@ package struct SearchController: Sendable {
         guard let explorer = job.explorer else { return nil }
         let (answer, condition) = (SearchFormatter(l10n).answer(of: explorer), explorer.condition)
         guard case .yes(let path) = explorer.answer else {
-            let bounds = l10n.say("explore.otherBounds", ["condition": condition])
+            let bounds = l10n.say("explore.otherBounds", "condition" => condition)
             let remarks = SearchFormatter(l10n).remarks(on: explorer, in: player.world) {
-                "\($0)=\($1)"
+                "\($0.rawValue)=\($1)"
             }
             return page([answer, ""] + remarks + [bounds], about: condition)
         }
@@ -158,7 +160,7 @@ package struct SearchController: Sendable {
             return page([answer, note, ""] + steps, about: condition)
         }
         // Unlike a notice, a caption stays. It goes after the mark and the preparation.
-        let caption = l10n.say("explore.caption", ["condition": condition, "answer": answer])
+        let caption = l10n.say("explore.caption", "condition" => condition, "answer" => answer)
         if !path.steps.isEmpty {
             lines.insert(.narration(.say(caption)), at: 1 + path.preparation.count)
         }

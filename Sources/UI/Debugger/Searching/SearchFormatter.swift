@@ -13,19 +13,19 @@ package struct SearchFormatter: Localizing {
         switch failure {
         case .leaders(let count): say("fuzz.leaders", count: count)
         case .noneElectable: say("fuzz.noneElectable")
-        case .staleLeader(let node): say("fuzz.staleLeader", ["node": node])
+        case .staleLeader(let node): say("fuzz.staleLeader", "node" => node)
         case .openRequests(let count): say("fuzz.openRequests", count: count)
         case .clientsAsk: say("fuzz.clientsAsk")
-        case .storm(let steps): say("fuzz.storm", ["steps": steps])
+        case .storm(let steps): say("fuzz.storm", "steps" => steps)
         case .logDiffers(let node, let other):
-            say("fuzz.logDiffers", ["node": node, "other": other])
+            say("fuzz.logDiffers", "node" => node, "other" => other)
         case .stateDiffers(let node, let other):
-            say("fuzz.stateDiffers", ["node": node, "other": other])
-        case .notApplied(let node): say("fuzz.notApplied", ["node": node])
-        case .notDeleted(let node): say("fuzz.notDeleted", ["node": node])
+            say("fuzz.stateDiffers", "node" => node, "other" => other)
+        case .notApplied(let node): say("fuzz.notApplied", "node" => node)
+        case .notDeleted(let node): say("fuzz.notDeleted", "node" => node)
         case .tooLate: say("fuzz.tooLate")
-        case .notHandedOver(let node): say("fuzz.notHandedOver", ["node": node])
-        case .readWaits(let node): say("fuzz.readWaits", ["node": node])
+        case .notHandedOver(let node): say("fuzz.notHandedOver", "node" => node)
+        case .readWaits(let node): say("fuzz.readWaits", "node" => node)
         }
     }
 
@@ -35,7 +35,7 @@ package struct SearchFormatter: Localizing {
 
     package func progress(of shrinker: Shrinker) -> String {
         let (commands, steps) = shrinker.length
-        return say("shorten.progress", ["length": length(commands: commands, steps: steps)])
+        return say("shorten.progress", "length" => length(commands: commands, steps: steps))
     }
 
     // MARK: Exploring
@@ -44,7 +44,7 @@ package struct SearchFormatter: Localizing {
         if let count = explorer.randomSteps { return say("explore.shortening", count: count) }
         return say(
             "explore.progress",
-            ["depth": explorer.depth + 1, "states": counted(states: explorer.states)])
+            "depth" => explorer.depth + 1, "states" => counted(states: explorer.states))
     }
 
     /// The answer: yes, no, or how far the search got.
@@ -63,7 +63,7 @@ package struct SearchFormatter: Localizing {
         if bounds.proposals > 0 { limits.append(say("explore.proposals", count: bounds.proposals)) }
         return say(
             explorer.answer == .no ? "explore.no" : "explore.open",
-            ["bounds": l10n.series(limits), "states": counted(states: explorer.states)])
+            "bounds" => l10n.series(limits), "states" => counted(states: explorer.states))
     }
 
     /// What follows any answer but "yes": what to try next, and what the search did not cover.
@@ -80,13 +80,13 @@ package struct SearchFormatter: Localizing {
                 (.crashes, 0), (.proposals, 1), (.timeouts, 1),
             ]
             if let (name, _) = minimums.first(where: { bounds[$0] > $1 }) {
-                lines.append(say("explore.tryTighter", ["bound": spell(name, bounds[name] - 1)]))
+                lines.append(say("explore.tryTighter", "bound" => spell(name, bounds[name] - 1)))
             }
             let more = min(bounds.states * 10, SearchBounds.Name.states.range.upperBound)
             if explorer.isOutOfStates, more > bounds.states {
-                lines.append(say("explore.tryMoreStates", ["bound": spell(.states, more)]))
+                lines.append(say("explore.tryMoreStates", "bound" => spell(.states, more)))
             }
-            lines.append(say("explore.tryWhyNot", ["key": l10n.key(.whyNot)]))
+            lines.append(say("explore.tryWhyNot", "key" => l10n.key(.whyNot)))
         }
         return lines
             + SearchLimitation.all(in: world, of: explorer).map {
@@ -97,22 +97,22 @@ package struct SearchFormatter: Localizing {
     /// Names the commands that an exercise forbids among `commands`; nil if there are none.
     package func forbidden(among commands: [Command], by runner: SessionRunner) -> String? {
         let used = runner.forbidden.filter { name in commands.contains { $0.name == name } }
-        return used.isEmpty ? nil : say("explore.forbidden", ["commands": l10n.series(used)])
+        return used.isEmpty ? nil : say("explore.forbidden", "commands" => l10n.series(used))
     }
 
     /// Why a question is not a condition, or the condition that it probably means.
     package func message(_ error: ParseError, asked text: Substring) -> String {
         Condition(guessing: text).map {
-            say("explore.didYouMean", ["text": String(text).trimmed, "condition": $0])
+            say("explore.didYouMean", "text" => String(text).trimmed, "condition" => $0)
         } ?? ParseErrorFormatter(l10n).message(error)
     }
 
     private func counted(steps: Int) -> String {
-        say("explore.steps", count: steps, ["number": grouped(steps)])
+        say("explore.steps", count: steps, "number" => grouped(steps))
     }
 
     private func counted(states: Int) -> String {
-        say("explore.states", count: states, ["number": grouped(states)])
+        say("explore.states", count: states, "number" => grouped(states))
     }
 
     /// Formats a number with its digits in groups of three.
@@ -134,14 +134,14 @@ package struct SearchFormatter: Localizing {
             return ErrorFormatter(l10n).message(error)
         }
         return condition.stranger(in: world).map {
-            say("explore.noSuchNode", ["node": $0, "last": NodeID(world.nodes.count)])
+            say("explore.noSuchNode", "node" => $0, "last" => NodeID(world.nodes.count))
         }
     }
 
     package func range(of bound: SearchBounds.Name, as name: String) -> String {
         say(
             "explore.range",
-            ["name": name, "low": bound.range.lowerBound, "high": bound.range.upperBound])
+            "name" => name, "low" => bound.range.lowerBound, "high" => bound.range.upperBound)
     }
 }
 

@@ -32,15 +32,15 @@ package enum SearchLimitation: String, CaseIterable, Sendable {
         case .noCompaction:
             // Each step and each waiting request may append an entry.
             let growth = bounds.depth + world.count(of: .waiting)
-            let last = (nodes.map(\.knownLog.lastIndex).max() ?? 0) + growth
+            let last = (nodes.map { $0.knownLog.lastIndex }.max() ?? 0) + growth
             let isNear = nodes.contains { last - $0.knownLog.base.index > options.gcLimit }
             return isTimed && options.gcTick > .zero && isNear
-                || conditions.contains(where: \.isAboutCompaction)
+                || conditions.contains { $0.isAboutCompaction }
         case .instantWrites:
             return isTimed
                 && world.nodes.contains { ($0.diskFaults.latency ?? options.disk).high > .zero }
         case .noResending:
-            let compacted = nodes.map(\.knownLog.base.index).max() ?? 0
+            let compacted = nodes.map { $0.knownLog.base.index }.max() ?? 0
             let needsSnapshot = nodes.contains { $0.commit ?? 0 < compacted }
             return isTimed && (world.count(of: .transfers) > 0 || needsSnapshot)
         case .noDuplicates:

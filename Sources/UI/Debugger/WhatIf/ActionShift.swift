@@ -1,3 +1,4 @@
+import Localization
 import Narrators
 import RaftSim
 
@@ -54,7 +55,7 @@ package struct ActionShift: Sendable {
         after previous: Int?, in history: History, _ l10n: Localizer
     ) -> String {
         guard let previous else { return l10n.say("whatIf.noEarlierEvent") }
-        return l10n.say("whatIf.followsAction", ["line": history.quote([previous], l10n)])
+        return l10n.say("whatIf.followsAction", "line" => history.quote([previous], l10n))
     }
 
     /// What the cluster does by itself from the end of a branch.

@@ -37,7 +37,7 @@ extension BranchEdit {
         var edits: [(count: Int, line: ParsedLine?)] = old.map { [($0.moves.count, nil)] } ?? []
         if let new { edits += (old == nil ? [0] : [0, 1]).map { ($0, new.given) } }
         func actions(_ run: History) -> [PastAction?] { run.actionMoves.map(run.action) }
-        let hasCaptions: Bool = session.narrationHere.contains(where: \.narration.isCaption)
+        let hasCaptions: Bool = session.narrationHere.contains { $0.narration.isCaption }
         let purposes: [EditedReplay.Purpose] = [.experiment] + (hasCaptions ? [.revision] : [])
         let trials = purposes.flatMap { purpose in
             edits.map { (count: $0.count, line: $0.line, purpose: purpose) }

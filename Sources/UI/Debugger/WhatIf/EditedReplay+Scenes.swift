@@ -83,7 +83,7 @@ extension EditedReplay {
         switch arrival.cue {
         case .end, .movedAction: return false
         case .narration(let item):
-            let hasOtherLeaders: Bool = before.leaders.map(\.id) != world.leaders.map(\.id)
+            let hasOtherLeaders: Bool = before.leaders.map { $0.id } != world.leaders.map { $0.id }
             return item.narration.isCaption && (arrival.missed != nil || hasOtherLeaders)
         case .action:
             let hasSameCast: Bool = before.states.elementsEqual(world.states) {

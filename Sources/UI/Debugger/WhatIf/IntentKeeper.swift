@@ -1,3 +1,4 @@
+import Localization
 import Narrators
 import RaftSim
 
@@ -49,10 +50,10 @@ package struct IntentKeeper: Localizing, Sendable {
         guard let (note, count) = dropped else {
             dropped = (edit.notes.count, 1)
             return edit.notes.append(
-                say("whatIf.dropped", ["time": l10n.time(time), "line": line]))
+                say("whatIf.dropped", "time" => l10n.time(time), "line" => line))
         }
         dropped = (note, count + 1)
-        edit.notes[note] = say("whatIf.droppedSeveral", ["count": count + 1])
+        edit.notes[note] = say("whatIf.droppedSeveral", "count" => count + 1)
     }
 
     /// - Parameter old: the original cluster after `move`, right before the action.
@@ -75,20 +76,18 @@ package struct IntentKeeper: Localizing, Sendable {
         let earlier = skipped.take().flatMap { isInBurst && $0.problem == problem ? $0 : nil }
         guard let new, let history = session.history else {
             let (first, count) = (earlier?.first ?? l10n.quoted(line), earlier?.count ?? 0)
-            let lines = count > 0 ? say("whatIf.burst", count: count, ["first": first]) : first
+            let lines = count > 0 ? say("whatIf.burst", count: count, "first" => first) : first
             if count > 0 { edit.notes.removeLast() }
             skipped = (first, count + 1, problem)
             return edit.notes.append(
-                say("whatIf.skipped", ["time": time, "problem": "\(lines): \(problem ?? "")"]))
+                say("whatIf.skipped", "time" => time, "problem" => "\(lines): \(problem ?? "")"))
         }
         if new.resolved != action.resolved, !isInBurst {
             edit.notes.append(
                 say(
                     "whatIf.redirected",
-                    [
-                        "time": time, "line": l10n.quoted(action.given),
-                        "new": l10n.quoted(new.resolved),
-                    ]))
+                    "time" => time, "line" => l10n.quoted(action.given),
+                    "new" => l10n.quoted(new.resolved)))
         }
         let events = Array(history.events[history.lastMove])
         guard !history.world.verdict.isStopped, !isUnchanged,
@@ -102,7 +101,7 @@ package struct IntentKeeper: Localizing, Sendable {
         }
         guard !wasIdle else { return }
         edit.notes.append(
-            say("whatIf.noEffect", ["time": time, "line": l10n.quoted(line), "reason": reason]))
+            say("whatIf.noEffect", "time" => time, "line" => l10n.quoted(line), "reason" => reason))
     }
 
     /// The line that means in the new cluster what this one meant in the old, or why none does.
@@ -152,16 +151,16 @@ package struct IntentKeeper: Localizing, Sendable {
         }
         switch command {
         case .heal, .rejoin:
-            return keeps { links($0).map(\.isCut) }.map { _ in say("whatIf.nothingCut") }
-        case .partition, .isolate, .cut: return keeps { links($0).map(\.isCut) }
-        case .link: return keeps { links($0).map(\.faults) }
-        case .set: return keeps(\.options)
-        case .workload: return keeps(\.workload)
-        case .breakRule, .mendRule: return keeps { $0.nodes.map(\.bugs) }
-        case .clock: return keeps { $0.nodes.map(\.clockRate) }
+            return keeps { links($0).map { $0.isCut } }.map { _ in say("whatIf.nothingCut") }
+        case .partition, .isolate, .cut: return keeps { links($0).map { $0.isCut } }
+        case .link: return keeps { links($0).map { $0.faults } }
+        case .set: return keeps { $0.options }
+        case .workload: return keeps { $0.workload }
+        case .breakRule, .mendRule: return keeps { $0.nodes.map { $0.bugs } }
+        case .clock: return keeps { $0.nodes.map { $0.clockRate } }
         case .disk:
-            return keeps { $0.nodes.map(\.isDiskFull) }.flatMap { _ in
-                keeps { $0.nodes.map(\.diskFaults.latency) }
+            return keeps { $0.nodes.map { $0.isDiskFull } }.flatMap { _ in
+                keeps { $0.nodes.map { $0.diskFaults.latency } }
             }
         case .campaign, .propose, .change, .transfer: break
         default: return nil
@@ -208,7 +207,7 @@ extension Network {
                     wanted.term, wanted.position, wanted.reject
                 )
                 && new.entries == wanted.entries && flight.fields?.count == old.fields?.count
-        }.map(\.number)
+        }.map { $0.number }
         return equal.contains(old.number)
             ? old.number : equal.count == 1 && old.isWholeMessage ? equal[0] : nil
     }

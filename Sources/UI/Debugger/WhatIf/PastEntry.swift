@@ -1,3 +1,4 @@
+import Localization
 import Narrators
 import RaftSim
 
@@ -62,7 +63,7 @@ extension History {
     package func quote(_ moves: [Int], _ l10n: Localizer) -> String {
         let line = action(atMove: moves[0]).map { l10n.quoted($0.resolved) } ?? ""
         return l10n.say(
-            "why.check.action", count: moves.count, ["line": line, "more": moves.count - 1])
+            "why.check.action", count: moves.count, "line" => line, "more" => moves.count - 1)
     }
 
     /// An entry for each action, but only one for three or more proposals in a row.

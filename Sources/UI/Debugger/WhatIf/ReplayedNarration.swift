@@ -50,7 +50,7 @@ struct ReplayedNarration: Sendable {
         }
         for index in lines.indices where lines[index].anchor != nil {
             var place: ExactPlace = places[index] ?? lines[index].place
-            let next: ExactPlace? = places[index...].lazy.compactMap(\.self).first
+            let next: ExactPlace? = places[index...].lazy.compactMap { $0 }.first
             if let next, next.isBefore(place) { place = next }
             if index > 0, place.isBefore(lines[index - 1].place) { place = lines[index - 1].place }
             lines[index].place = place

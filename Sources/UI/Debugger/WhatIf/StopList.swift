@@ -66,7 +66,7 @@ struct StopList: Sendable {
             guard !walk.isAtTip || looksAhead, walk.stepForward() else { break }
             let events = Array(walk.events[walk.lastMove])
             moves.append(events)
-            if let change = events.last(where: \.changesNode) {
+            if let change = events.last(where: { $0.changesNode }) {
                 let point = Point(moves: walk.moves, time: change.time)
                 changes.append(Change(point: point, isTimeout: events[0].kind.isElectionTimeout))
             }

@@ -140,7 +140,7 @@ extension Simulation {
         future.setRecording(true)
         var events: [Event] = []
         while let next = future.nextStepTime(), next <= end, future.step(into: &events) {
-            if events.contains(where: \.changesNode) { return false }
+            if events.contains(where: { $0.changesNode }) { return false }
             events.removeAll(keepingCapacity: true)
         }
         return true

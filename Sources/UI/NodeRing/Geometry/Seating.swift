@@ -25,13 +25,13 @@ struct Seating {
             [round, wide].lazy.map { Seating(nodes: count, in: area, size, stretch: $0) }
         }
         self =
-            roomy.first(where: \.hasRoom) ?? Seating(nodes: count, in: area, .small, stretch: wide)
+            roomy.first { $0.hasRoom } ?? Seating(nodes: count, in: area, .small, stretch: wide)
     }
 
     private init(nodes count: Int, in area: Rect, _ size: SeatSize, stretch: Double) {
         let directions: [Vector] = (0..<count).map { Vector(turns: Double($0) / Double(count)) }
-        let across: Double = 2 * (directions.map(\.x).max() ?? 0)
-        let lowest: Double = directions.map(\.y).max() ?? 0
+        let across: Double = 2 * (directions.map { $0.x }.max() ?? 0)
+        let lowest: Double = directions.map { $0.y }.max() ?? 0
         let width = Double(area.width - 2 * size.halfWidth - 1)
         // Small discs leave no room beside the lowest ones, so their words get the last row.
         let rows: Int = area.height - (size.hasWords ? 0 : 1)

@@ -1,3 +1,4 @@
+import Localization
 import Narrators
 import RaftSim
 import Scenes
@@ -51,7 +52,7 @@ struct CardColumns {
         }
         let leastDigits: Int = tableWidth < 60 ? 1 : 2
         digits = scene.reservation.hasIndices ? max(leastDigits, String(highest).count) : 0
-        let newestTerm: Term = scene.nodes.compactMap(\.status.term).max() ?? 0
+        let newestTerm: Term = scene.nodes.compactMap { $0.status.term }.max() ?? 0
         termDigits = max(2, String(newestTerm).count)
         spellsIndexes = form == .wide && metrics.textLines > 1
         columns = x..<x + nameWidth + 2
@@ -81,7 +82,7 @@ struct CardColumns {
 
     /// `voted n3` after a blank.
     func voteWidth(_ l10n: Localizer) -> Int {
-        1 + TextMetrics.width(l10n.say("grid.voted", ["node": ""])) + nameWidth
+        1 + TextMetrics.width(l10n.say("grid.voted", "node" => "")) + nameWidth
     }
 
     /// The digits of a timer after a blank.

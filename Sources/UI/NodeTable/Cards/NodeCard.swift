@@ -1,3 +1,4 @@
+import Localization
 import Narrators
 import PictureParts
 import RaftSim
@@ -188,7 +189,7 @@ struct NodeCard: Localizing {
     /// The longest form first.
     private var terms: [Phrase] {
         let number: String = node.values[.term]?.text(l10n) ?? "?"
-        let forms: [String] = [say("status.term", ["term": number]), "t\(number)", number]
+        let forms: [String] = [say("status.term", "term" => number), "t\(number)", number]
         return forms.phrases(ink(Ink(.term(node.status.term ?? 0)), for: .term))
     }
 
@@ -217,8 +218,8 @@ struct NodeCard: Localizing {
         guard let commit = text(of: .commit), let applied = text(of: .applied) else {
             return Phrase()
         }
-        return Phrase(say("card.shortCommit", ["index": commit]), ink(.soft, for: .commit)) + blank
-            + Phrase(say("card.shortApplied", ["index": applied]), ink(.soft, for: .applied))
+        return Phrase(say("card.shortCommit", "index" => commit), ink(.soft, for: .commit)) + blank
+            + Phrase(say("card.shortApplied", "index" => applied), ink(.soft, for: .applied))
     }
 
     /// `commit 7` or `applied 7`.

@@ -1,3 +1,4 @@
+import Localization
 import Narrators
 import PictureParts
 import RaftSim
@@ -33,7 +34,7 @@ struct NodeNotes: Localizing {
         notes.append(Note(node.snapshotContents, snapshotContentsInk, .vital))
         notes += progress + sentSnapshots + waitingTimer
         if let range = node.undeletedEntries {
-            let forms: [String] = forms("grid.undeleted", ["range": range.text(scene.glyphs)])
+            let forms: [String] = forms("grid.undeleted", "range" => range.text(scene.glyphs))
             notes.append(Note(forms, Ink(.noticeWarning)))
         }
         notes += selectedFields + heartbeat + lastSeen
@@ -70,9 +71,9 @@ struct NodeNotes: Localizing {
             if isTabled { note.need = .usual }
             notes = [note, Note(tally.caveat, Ink(.noticeWarning), .vital)]
         }
-        let newest: Term = scene.nodes.compactMap(\.status.term).max() ?? 0
+        let newest: Term = scene.nodes.compactMap { $0.status.term }.max() ?? 0
         if isLeader, node.role.isStale, newest > node.status.term ?? 0, scene.quorum != nil {
-            notes.append(Note(forms("tally.unaware", ["term": newest]), Ink(.noticeWarning)))
+            notes.append(Note(forms("tally.unaware", "term" => newest), Ink(.noticeWarning)))
         }
         return notes
     }
@@ -83,8 +84,8 @@ struct NodeNotes: Localizing {
         if let dropped = node.dropped {
             let range: String = "#" + dropped.indices.text(scene.glyphs)
             let forms: [String] =
-                forms("rows.deletedEntries", ["entries": l10n.entries(dropped.indices)])
-                + forms("rows.deletedEntries", ["entries": range]).suffix(1)
+                forms("rows.deletedEntries", "entries" => l10n.entries(dropped.indices))
+                + forms("rows.deletedEntries", "entries" => range).suffix(1)
                 + forms("focus.dropped")
             return [Note(forms, Ink(.noticeError, .bold), .vital)]
         }
@@ -163,14 +164,15 @@ struct NodeNotes: Localizing {
         guard let newest = node.sentSnapshots.last else { return [] }
         let stage: SnapshotAttempt.Stage = newest.attempt.stage
         let nodes: String = l10n.names(
-            NodeSet(node.sentSnapshots.filter { $0.attempt.stage == stage }.map(\.attempt.receiver))
+            NodeSet(
+                node.sentSnapshots.filter { $0.attempt.stage == stage }.map { $0.attempt.receiver })
         )
         guard stage > .generating else {
-            return [Note(forms("card.generating", ["nodes": nodes]), .soft)]
+            return [Note(forms("card.generating", "nodes" => nodes), .soft)]
         }
         let names: [String] = [SnapshotFormatter(newest, l10n).name, say("snapshot.label.unnamed")]
         let addressed: [String] = names.map {
-            say("snapshot.label.addressed", ["name": $0, "nodes": nodes])
+            say("snapshot.label.addressed", "name" => $0, "nodes" => nodes)
         }
         let contents: [String] = newest.attempt.data.map(scene.dataFormatter.forms) ?? []
         return [Note(contents.map { "\(addressed[0]): \($0)" } + addressed, .soft)]
@@ -194,7 +196,7 @@ struct NodeNotes: Localizing {
         guard isSelected || scene.hasProgress && isReachable && isNews(progress) else { return [] }
         var forms: [String] = forms(
             l10n.wording == .tinykv ? "wire.labProgress" : "wire.progress",
-            ["match": progress.indexes.match, "next": progress.indexes.next])
+            "match" => progress.indexes.match, "next" => progress.indexes.next)
         if let owner = progress.owner { forms = forms.map { "\(l10n.name(owner)): \($0)" } }
         let isOfInterest: Bool = isSelected || node.isUnderRepair && node.status.isUp
         var note = Note(
@@ -203,7 +205,7 @@ struct NodeNotes: Localizing {
         // In a row of one line, no arrow shows nextIndex, so it joins the probe if it has to.
         let next: String = say(
             l10n.wording == .tinykv ? "wire.labOnlyNext" : "wire.onlyNext",
-            ["next": progress.indexes.next])
+            "next" => progress.indexes.next)
         if progress.owner == nil { note.fragment = Phrase(next, Ink(.roleLeader)) }
         return [note]
     }
@@ -239,7 +241,7 @@ struct NodeNotes: Localizing {
         if let vote = node.voteText(l10n) { notes.append(Note([vote], .soft)) }
         if let timer = node.timer, timer.isElection, !timer.isWaiting, !scene.isMoving {
             let words = forms(
-                timer.isManual ? "manual.timerLeft" : "page.timeoutIn", ["left": timer.text(l10n)])
+                timer.isManual ? "manual.timerLeft" : "page.timeoutIn", "left" => timer.text(l10n))
             notes.append(Note(words, .soft))
         }
         return notes
@@ -248,7 +250,7 @@ struct NodeNotes: Localizing {
     /// With manual timeouts, a timer that has run out waits for the user.
     private var waitingTimer: [Note] {
         guard node.timer?.isWaiting == true else { return [] }
-        return [Note(forms("manual.ranOut", ["key": l10n.key(.campaign)]), .soft)]
+        return [Note(forms("manual.ranOut", "key" => l10n.key(.campaign)), .soft)]
     }
 
     /// A leader has no election timer. The digits of its other timer would flicker while it plays.
@@ -256,7 +258,7 @@ struct NodeNotes: Localizing {
         guard let timer = node.timer, !timer.isElection, !scene.isMoving, !node.isGray,
             scene.isFocused || scene.cursor.node == node.id
         else { return [] }
-        let forms: [String] = forms("grid.heartbeatIn", ["left": timer.text(l10n)])
+        let forms: [String] = forms("grid.heartbeatIn", "left" => timer.text(l10n))
         return [Note(forms, .dim)]
     }
 }

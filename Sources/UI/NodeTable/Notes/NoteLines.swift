@@ -98,7 +98,7 @@ struct NoteLines {
         guard let host = given[..<position].lastIndex(where: { $0.count == 1 }) else { return }
         let dot = Phrase(glyphs == .unicode ? " · " : " - ", .dim)
         let starts: [Phrase] = [given[host][0]] + notes[host].forms.suffix(1)
-        let fragments: [Phrase] = [notes[position].fragment].compactMap(\.self)
+        let fragments: [Phrase] = [notes[position].fragment].compactMap { $0 }
         let joined: [Phrase] = [notes[position].forms, fragments].flatMap { ends in
             starts.flatMap { start in ends.map { start + dot + $0 } }
         }

@@ -1,3 +1,4 @@
+import Localization
 import Narrators
 import PictureParts
 import RaftSim
@@ -51,7 +52,7 @@ struct TimerRace {
         var words = Phrase(timer.text(scene.l10n), isFirst ? ink.bold : .soft)
         let x: Int = bar.upperBound + 1
         if isFirst {
-            let hints: [String] = scene.forms("card.first", ["node": node.id]).map {
+            let hints: [String] = scene.forms("card.first", "node" => node.id).map {
                 "  \(glyphs.arrowLeft) \($0)"
             }
             let room: Int = columns.upperBound - x - words.width(glyphs)

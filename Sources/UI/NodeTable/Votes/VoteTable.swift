@@ -1,3 +1,4 @@
+import Localization
 import Narrators
 import PictureParts
 import RaftSim
@@ -114,7 +115,7 @@ struct VoteTable: Localizing {
     }
 
     func drawTitles(atRow y: Int, on canvas: inout Canvas) {
-        let terms = Set(columns.map(\.campaign.term))
+        let terms = Set(columns.map { $0.campaign.term })
         for column in columns {
             let campaign: Campaign = column.campaign
             let isSelected: Bool = scene.cursor.ballot?.campaign == campaign.id
@@ -133,7 +134,7 @@ struct VoteTable: Localizing {
             let answers: [Ballot.Answer?] = hidden.map { column.campaign[$0].answer }
             let refusals: Int = answers.count { if case .no = $0 { true } else { false } }
             let sums: [String] = forms(
-                "ballot.hidden", ["yes": answers.count { $0 == .yes }, "no": refusals])
+                "ballot.hidden", "yes" => answers.count { $0 == .yes }, "no" => refusals)
             guard let text = sums.fitting(column.columns.count, scene.glyphs) else { continue }
             canvas.putApart(text, column.columns.lowerBound, y, .dim)
         }
@@ -156,11 +157,13 @@ struct VoteTable: Localizing {
     private func titles(of campaign: Campaign, namesTerm: Bool) -> [String] {
         let node: NodeID = campaign.candidate
         let terms: String = campaign.terms.text(scene.glyphs)
-        if campaign.isPreVote { return forms("ballot.preVotesFor", ["node": node, "term": terms]) }
+        if campaign.isPreVote {
+            return forms("ballot.preVotesFor", "node" => node, "term" => terms)
+        }
         // The card shows only the term that its node is in now.
         let isPast: Bool = scene[node].status.term != campaign.term || campaign.rounds > 1
-        guard namesTerm || isPast else { return forms("ballot.votesFor", ["node": node]) }
-        return forms("ballot.votesForInTerm", ["node": node, "term": terms])
+        guard namesTerm || isPast else { return forms("ballot.votesFor", "node" => node) }
+        return forms("ballot.votesForInTerm", "node" => node, "term" => terms)
     }
 
     private func tallyLines(of column: Column, isTall: Bool) -> [Phrase] {

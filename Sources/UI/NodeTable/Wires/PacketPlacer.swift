@@ -62,12 +62,12 @@ struct PacketPlacer {
         self.layout = layout
         self.scene = scene
         let travelers: [Traveler] = layout.routes.flatMap { route in
-            [route.link.outbound, route.link.inbound].compactMap(\.self).map {
+            [route.link.outbound, route.link.inbound].compactMap { $0 }.map {
                 Traveler(packet: $0, route: route, distance: distance(of: $0))
             }
         }
         let leaving: [Packet] = travelers.filter { $0.isLeaving && !$0.route.link.isDead }
-            .map(\.packet)
+            .map { $0.packet }
         let isForAll: Bool = leaving.count == layout.routes.count { !$0.link.isDead }
         isBroadcast =
             leaving.count > 1 && isForAll && leaving.allSatisfy { $0.saysTheSame(as: leaving[0]) }
@@ -130,7 +130,7 @@ struct PacketPlacer {
             let hasPill: Bool = packets.contains { $0.stretch == .home && !$0.pill.label.isEmpty }
             let isBare: Bool = hasPill || prefersCaption(traveler)
             let label: Pill? = isBare ? nil : pill(of: traveler, heading, in: layout.home)
-            return [label, Pill(traveler.packet, heading: heading)].compactMap(\.self).map {
+            return [label, Pill(traveler.packet, heading: heading)].compactMap { $0 }.map {
                 place($0, of: traveler, in: layout.home, layout.band.wire)
             }
         case .peer:
@@ -145,7 +145,7 @@ struct PacketPlacer {
                 place($0, of: traveler, in: track, passes ? route.row - 1 : route.row)
             }
             let bare = Pill(traveler.packet, heading: heading)
-            return [label, place(bare, of: traveler, in: route.track, route.row)].compactMap(\.self)
+            return [label, place(bare, of: traveler, in: route.track, route.row)].compactMap { $0 }
         }
     }
 

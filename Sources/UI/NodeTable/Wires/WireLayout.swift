@@ -60,7 +60,7 @@ struct WireLayout {
                     track: peer.link.isDead ? track.dropLast() : track)
             }
         }
-        let innermost: Int = routes.map(\.lane).max() ?? columns.lowerBound
+        let innermost: Int = routes.map { $0.lane }.max() ?? columns.lowerBound
         home = span(innermost + 1, columns.upperBound)
     }
 

@@ -21,7 +21,7 @@ struct WireLines {
     init(_ layout: WireLayout) {
         self.layout = layout
         let home: Int = layout.band.wire
-        outermost = layout.routes.map(\.lane).min() ?? 0
+        outermost = layout.routes.map { $0.lane }.min() ?? 0
         for route in layout.routes {
             var lane: Lane = lanes[route.lane] ?? Lane(rows: home...home, liveRows: home...home)
             lane.rows = lane.rows.reaching(route.row)

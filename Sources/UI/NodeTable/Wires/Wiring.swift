@@ -1,3 +1,4 @@
+import Localization
 import Narrators
 import PictureParts
 import RaftSim
@@ -28,7 +29,7 @@ struct Wiring {
         let own: [String] = names.isEmpty ? below?.pill.packet.callNames ?? [] : names
         call = layout.band.isTall ? own.fitting(layout.home.count, scene.glyphs) : nil
         if conversation.hasRival {
-            let forms: [String] = scene.forms("wire.only", ["node": conversation.speaker])
+            let forms: [String] = scene.forms("wire.only", "node" => conversation.speaker)
             heading = forms.phrases(Ink(conversation.style))
         } else {
             heading = call == nil ? names.phrases(.dim) : []
@@ -53,7 +54,9 @@ struct Wiring {
     /// Where each message in flight is drawn, its words included.
     var places: [(number: Int, area: Rect)] {
         let flying: [PlacedPacket] = packets.filter { $0.pill.packet.state != .lost }
-        let lost: [Int] = packets.filter { $0.pill.packet.state == .lost }.map(\.pill.packet.number)
+        let lost: [Int] = packets.filter { $0.pill.packet.state == .lost }.map {
+            $0.pill.packet.number
+        }
         return flying.map { ($0.pill.packet.number, $0.area) }
             + captions.filter { !lost.contains($0.number) }.map { ($0.number, $0.area) }
     }

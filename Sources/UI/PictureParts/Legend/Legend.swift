@@ -36,7 +36,7 @@ package struct Legend {
             items.append(item)
             room -= item.width(buffer.glyphs)
         }
-        let line = StyledLine(items.flatMap(\.spans))
+        let line = StyledLine(items.flatMap { $0.spans })
         line.render(in: row.suffix(columns: line.width(buffer.glyphs)), on: &buffer)
     }
 
@@ -45,9 +45,10 @@ package struct Legend {
         let choices: [[StyledLine]] = LegendSymbol.allCases.filter(symbols.contains).map {
             items(for: $0, buffer.glyphs)
         }
-        let long = lines(of: choices.compactMap(\.first), in: rect.size, buffer.glyphs)
+        let long = lines(of: choices.compactMap { $0.first }, in: rect.size, buffer.glyphs)
         let best =
-            long.hasAll ? long : lines(of: choices.compactMap(\.last), in: rect.size, buffer.glyphs)
+            long.hasAll
+            ? long : lines(of: choices.compactMap { $0.last }, in: rect.size, buffer.glyphs)
         buffer.write(best.lines, in: rect)
     }
 

@@ -1,3 +1,4 @@
+import Localization
 import Narrators
 import RaftSim
 import Scenes
@@ -70,11 +71,11 @@ struct CompactedBlock {
         let name: String
         if band.isTall {
             let withTerm: [String] =
-                term > 0 ? l10n.forms("card.withLastTerm", ["word": word, "term": term]) : []
+                term > 0 ? l10n.forms("card.withLastTerm", "word" => word, "term" => term) : []
             name = fitting(withTerm + [word], canvas)
             canvas.center(name, in: columns, band.wire - 1, ink)
         } else {
-            name = fitting([l10n.say("cell.namedRange", ["word": word, "range": range])], canvas)
+            name = fitting([l10n.say("cell.namedRange", "word" => word, "range" => range)], canvas)
         }
         let isRangeNamed: Bool = !band.isTall && !name.isEmpty
         canvas.center(isRangeNamed ? name : fitting([range], canvas), in: columns, band.wire, ink)

@@ -25,18 +25,18 @@ package struct LogContents {
     /// A log that a snapshot has just replaced keeps its columns, so that the grid holds still from
     /// the first chunk to the last stage.
     package init(of nodes: [SceneNode], in scene: Scene) {
-        var logs: [NodeLog] = nodes.map(\.log)
+        var logs: [NodeLog] = nodes.map { $0.log }
         var snapshotEnds: [LogIndex] = []
-        for attempt in nodes.compactMap(\.snapshotInNews?.attempt) {
+        for attempt in nodes.compactMap({ $0.snapshotInNews?.attempt }) {
             if let index = attempt.position?.index { snapshotEnds.append(index) }
             if let former = attempt.formerState, attempt.hasReplacedLog {
                 logs.append(NodeLog(former: former))
             }
         }
         let deleted: [ClosedRange<LogIndex>] = nodes.compactMap { $0.dropped?.indices }
-        let held: [ClosedRange<LogIndex>] = (logs.compactMap(\.knownRange) + deleted).merged()
+        let held: [ClosedRange<LogIndex>] = (logs.compactMap { $0.knownRange } + deleted).merged()
         let last: LogIndex =
-            (logs.map(\.last) + snapshotEnds + deleted.map(\.upperBound)).max() ?? 0
+            (logs.map { $0.last } + snapshotEnds + deleted.map { $0.upperBound }).max() ?? 0
         self.logs = logs
         self.held = held
         lastInUse = last
@@ -49,7 +49,7 @@ package struct LogContents {
         lastOfLesson = scene.isFocused ? max(last, reserved) : nil
         length = max(0, max(last, reserved) - scene.initialIndex)
         startsCompacted = scene.initialIndex > 0
-        let ends: [LogIndex] = logs.map(\.compacted).filter { $0 > 0 }.sorted()
+        let ends: [LogIndex] = logs.map { $0.compacted }.filter { $0 > 0 }.sorted()
         compactedEnds = ends.isEmpty ? nil : ends[0]...ends[ends.count - 1]
         termDigits = String(logs.map { $0.term(at: $0.last) }.max() ?? 0).count
         l10n = scene.l10n
@@ -59,7 +59,7 @@ package struct LogContents {
     /// the logs agree, and their terms are history.
     /// - Parameter limit: the most to find in each log.
     func termChanges(limit: Int) -> [LogIndex] {
-        guard let leftmost = landmarks.map(\.index).min() else { return [] }
+        guard let leftmost = landmarks.map({ $0.index }).min() else { return [] }
         var found: [LogIndex] = []
         for log in logs {
             guard let known = log.knownRange else { continue }

@@ -1,3 +1,4 @@
+import Localization
 import Narrators
 import RaftSim
 import Scenes
@@ -52,7 +53,7 @@ struct LogMarks: Localizing {
 
     private func drawProbe(_ base: Int, on canvas: inout Canvas) {
         guard let check = node.check, let cell = axis.cell(of: check.probed.index) else { return }
-        let forms: [String] = forms("cell.probe", ["term": check.probed.term])
+        let forms: [String] = forms("cell.probe", "term" => check.probed.term)
         // Below its cell, it may overhang the wall.
         let room: Int = cell.width + (entryWithProbeInside == nil ? 1 : 0)
         let text: String = forms.fitting(room, canvas.glyphs) ?? forms[forms.count - 1]
@@ -164,7 +165,7 @@ struct LogMarks: Localizing {
             nameFromBelow(conflict, Ink(.logConflict), on: &canvas)
         }
         guard !numbered.contains(log.last) else { return }
-        let text: String = say("cell.logEnd", ["index": log.last])
+        let text: String = say("cell.logEnd", "index" => log.last)
         let place: Range<Int> = end.end + 1..<end.end + 1 + canvas.width(text)
         let y: Int = band.isTall ? band.wire - 1 : band.wire
         let fitsInRow: Bool = place.upperBound <= limit && canvas.isFree(place, y)

@@ -1,3 +1,4 @@
+import Localization
 import Narrators
 import RaftSim
 import Scenes
@@ -125,7 +126,7 @@ struct LogRow {
         cell.labels = ["t" + number]
         if band.isTall || axis.cell.kind == .wide { cell.commands = commandForms(at: index, log) }
         guard band.text.count > 2, axis.cell.kind == .wide else { return cell }
-        cell.labels.insert(l10n.say("status.term", ["term": number]), at: 0)
+        cell.labels.insert(l10n.say("status.term", "term" => number), at: 0)
         cell.remark = remark(on: cell, of: node)
         return cell
     }

@@ -23,7 +23,7 @@ package struct SnapshotWords {
     package var titles: [String] {
         let labels: [String] = format.labels
         guard progress.isOnItsWay, !progress.isInterrupted else { return labels }
-        return [labels.first, format.name, labels.last].compactMap(\.self)
+        return [labels.first, format.name, labels.last].compactMap { $0 }
     }
 
     /// A box for each chunk, and their count.

@@ -29,7 +29,7 @@ package struct ClusterOverview {
         self.world = world
         let statuses = world.states
         self.statuses = statuses
-        leaders = world.leaders.map(\.id)
+        leaders = world.leaders.map { $0.id }
         currentLeader = world.currentLeader
         committed = world.committedIndex
         logs = zip(statuses, world.standings).map { NodeLog($0, world.nodes[$0.id.arrayIndex], $1) }
@@ -38,7 +38,7 @@ package struct ClusterOverview {
         groups = world.walled(connectedGroups)
         members = world.clusterConfiguration
         quorum = world.clusterQuorum
-        term = statuses.compactMap(\.term).max() ?? 0
+        term = statuses.compactMap { $0.term }.max() ?? 0
         self.changes = changes
         evidence = FindingEvidence(in: world)
     }
@@ -69,7 +69,7 @@ package struct ClusterOverview {
 
     package func status(of node: NodeID) -> NodeState { statuses[node.arrayIndex] }
 
-    package var standings: [LogStanding?] { logs.map(\.standing) }
+    package var standings: [LogStanding?] { logs.map { $0.standing } }
 
     package func standing(of node: NodeID) -> LogStanding? { logs[node.arrayIndex].standing }
 

@@ -1,3 +1,4 @@
+import Localization
 import Narrators
 import RaftSim
 import TerminalUI
@@ -29,12 +30,12 @@ package struct Conversation {
     /// any packet, even a bare arrowhead, belongs to another call.
     /// - Parameter namesRoutine: whether to name bare arrowheads if there is nothing else.
     package func callNames(namesRoutine: Bool) -> [String] {
-        let all: [Packet] = links.compactMap(\.outbound) + links.compactMap(\.inbound)
+        let all: [Packet] = links.compactMap { $0.outbound } + links.compactMap { $0.inbound }
         let flying: [Packet] = all.filter { $0.state == .flying }
-        guard namesRoutine || flying.contains(where: \.hasWords) else { return [] }
+        guard namesRoutine || flying.contains(where: { $0.hasWords }) else { return [] }
         let namesakes: [Packet] = flying.filter { all.allSatisfy($0.hasName) }
         // A request's name covers its replies too.
-        return (namesakes.first(where: \.isOutbound) ?? namesakes.first)?.callNames ?? []
+        return (namesakes.first { $0.isOutbound } ?? namesakes.first)?.callNames ?? []
     }
 }
 
@@ -119,7 +120,7 @@ struct ConversationBuilder {
         let links: [Conversation.Link] = members.subtracting([speaker]).compactMap { peer in
             let own: [SceneMessage] = byPeer[peer.arrayIndex]
             guard audience.contains(peer) || !own.isEmpty else { return nil }
-            let outbound: [SceneMessage] = own.filter(\.flight.isOutbound)
+            let outbound: [SceneMessage] = own.filter { $0.flight.isOutbound }
             let inbound: [SceneMessage] = own.filter { !$0.flight.isOutbound }
             return Conversation.Link(
                 peer: peer, cut: traffic.cut(from: speaker, to: peer),
@@ -214,13 +215,13 @@ struct ConversationBuilder {
         if world.campaigns.latest(of: campaign.candidate)?.id != campaign.id {
             // A late answer would otherwise be read as a vote in the candidate's present election.
             let terms: [String] = scene.forms(
-                campaign.isPreVote ? "ballot.preVote" : "ballot.term", ["term": campaign.term])
+                campaign.isPreVote ? "ballot.preVote" : "ballot.term", "term" => campaign.term)
             packet.contents = terms.map { "\($0): \(answer)" } + scene.forms("wire.late")
             packet.style = .textDim
         } else if flight.message.reject {
             let format = BallotFormatter(campaign, in: world, scene.l10n)
             let reasons: [String] = format.reason(of: flight.message.from)
-            packet.contents = reasons.map { scene.say("ballot.no", ["reason": $0]) } + [answer]
+            packet.contents = reasons.map { scene.say("ballot.no", "reason" => $0) } + [answer]
         }
     }
 

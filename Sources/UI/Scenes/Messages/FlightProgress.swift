@@ -28,7 +28,6 @@ package struct FlightProgress: Hashable {
     /// Which of `width` cells holds the arrowhead.
     package func head(in width: Int) -> Int {
         guard width > 1 else { return 0 }
-        let cell = total.dividingFullWidth(elapsed.multipliedFullWidth(by: Microseconds(width)))
-        return min(width - 1, Int(cell.quotient))
+        return min(width - 1, elapsed.scaled(of: total, to: width))
     }
 }

@@ -1,3 +1,4 @@
+import Localization
 import Narrators
 import RaftSim
 import TerminalUI
@@ -122,16 +123,16 @@ package struct Packet {
             let term: Term = message.term
             contents =
                 isRefusal
-                ? l10n.forms("wire.rejectsTerm", ["term": term])
-                : l10n.forms("ballot.term", ["term": term])
+                ? l10n.forms("wire.rejectsTerm", "term" => term)
+                : l10n.forms("ballot.term", "term" => term)
             style = isRefusal ? .messageReplyNo : .term(term)
         }
         if state == .held {
             let held: [String] = (contents + nicknames).map {
-                l10n.say("wire.held", ["message": $0])
+                l10n.say("wire.held", "message" => $0)
             }
             nicknames = held + l10n.forms("wire.isHeld")
-            names = names.map { l10n.say("wire.held", ["message": $0]) } + names.suffix(1)
+            names = names.map { l10n.say("wire.held", "message" => $0) } + names.suffix(1)
             style = .messageDelayed
         }
     }
@@ -163,20 +164,20 @@ package struct Packet {
         case .append where message.isBeat:
             if l10n.wording == .paper { names = l10n.forms("wire.heartbeat") }
         case .append where message.commit > 0:
-            let commit: String = l10n.say("wire.commit", ["index": message.commit])
+            let commit: String = l10n.say("wire.commit", "index" => message.commit)
             callNames = names
             names = names.flatMap { ["\($0) \(commit)", $0] }
-            nicknames = l10n.forms("wire.commitIndex", ["index": message.commit])
+            nicknames = l10n.forms("wire.commitIndex", "index" => message.commit)
         case .appendResponse where flights[0].isHeartbeat:
             if l10n.wording == .paper {
                 names = Self.wireNames(of: .message(.heartbeatResponse), l10n)
             }
-        case .appendResponse where flights.allSatisfy(\.message.saysOnlyTerm): break
-        case .appendResponse where flights.allSatisfy(\.message.rejectsOldTerm):
-            contents = l10n.forms("wire.rejectsTerm", ["term": message.term])
+        case .appendResponse where flights.allSatisfy { $0.message.saysOnlyTerm }: break
+        case .appendResponse where flights.allSatisfy { $0.message.rejectsOldTerm }:
+            contents = l10n.forms("wire.rejectsTerm", "term" => message.term)
         case .appendResponse:
-            let index: LogIndex = flights.map(\.message.index).max() ?? 0
-            contents = l10n.forms(message.reject ? "wire.rejects" : "wire.has", ["index": index])
+            let index: LogIndex = flights.map { $0.message.index }.max() ?? 0
+            contents = l10n.forms(message.reject ? "wire.rejects" : "wire.has", "index" => index)
             if !message.reject { style = .messageReplyOK }
         default: break
         }
@@ -184,9 +185,10 @@ package struct Packet {
 
     private mutating func describeEntries(_ flights: [Flight], _ l10n: Localizer, _ glyphs: Glyphs)
     {
-        let runs: [ClosedRange<LogIndex>] = flights.compactMap(\.carriedIndexes)
+        let runs: [ClosedRange<LogIndex>] = flights.compactMap { $0.carriedIndexes }
         guard let newest = flights.last?.message.entries.last,
-            let first = runs.map(\.lowerBound).min(), let last = runs.map(\.upperBound).max()
+            let first = runs.map({ $0.lowerBound }).min(),
+            let last = runs.map({ $0.upperBound }).max()
         else { return }
         style = .term(newest.term)
         if let front = flights[0].carriedIndexes, let entry = flights[0].message.entries.last {
@@ -203,12 +205,12 @@ package struct Packet {
             let format = CommandFormatter(l10n)
             let command: String = TextMetrics.truncated(
                 format.cell(newest), columns: Self.longestCommand, glyphs: glyphs)
-            let located: [String] = l10n.forms("tally.ofEntry", ["index": first])
+            let located: [String] = l10n.forms("tally.ofEntry", "index" => first)
             contents = format.hasGeneratedKey(newest) ? located : [command] + located.suffix(1)
         } else if number == last - first + 1 {
-            contents = l10n.forms("wire.entries", ["range": (first...last).text(glyphs)])
+            contents = l10n.forms("wire.entries", "range" => (first...last).text(glyphs))
         } else {
-            contents = l10n.forms("wire.someEntries", ["number": number])
+            contents = l10n.forms("wire.someEntries", "number" => number)
         }
     }
 
@@ -225,8 +227,8 @@ package struct Packet {
         contents =
             isRun
             ? l10n.forms(
-                "wire.chunks", count: last - first + 1, ["range": (first...last).text(glyphs)])
-            : l10n.forms("wire.someChunks", ["number": numbers.count])
+                "wire.chunks", count: last - first + 1, "range" => (first...last).text(glyphs))
+            : l10n.forms("wire.someChunks", "number" => numbers.count)
     }
 
     /// What a message does, in a word that fits on a short wire.
@@ -252,7 +254,7 @@ package struct Packet {
     private static func wireNames(of kind: CargoKind, _ l10n: Localizer) -> [String] {
         let reply = l10n.say("wire.reply")
         func replies(to request: MessageKind) -> [String] {
-            [l10n.say("wire.replyTo", ["request": l10n.shortName(request)]), reply]
+            [l10n.say("wire.replyTo", "request" => l10n.shortName(request)), reply]
         }
         guard l10n.wording == .paper else { return [MessageFormatter(l10n).name(kind)] }
         return switch kind {

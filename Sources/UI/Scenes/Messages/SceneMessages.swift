@@ -1,3 +1,4 @@
+import Localization
 import Narrators
 import RaftSim
 import TerminalUI
@@ -120,9 +121,9 @@ package struct SceneMessages {
         /// What the node's note says, the longest form first.
         package func labels(from other: NodeID, _ l10n: Localizer) -> [String] {
             switch self {
-            case .toNode: l10n.forms("rows.nothingFrom", ["node": other])
-            case .fromNode: l10n.forms("rows.nothingTo", ["node": other])
-            case .bothWays: l10n.forms("rows.noLink", ["node": other])
+            case .toNode: l10n.forms("rows.nothingFrom", "node" => other)
+            case .fromNode: l10n.forms("rows.nothingTo", "node" => other)
+            case .bothWays: l10n.forms("rows.noLink", "node" => other)
             }
         }
     }

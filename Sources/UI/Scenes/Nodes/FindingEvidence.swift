@@ -1,3 +1,4 @@
+import Localization
 import Narrators
 import RaftSim
 
@@ -74,9 +75,9 @@ package enum FindingEvidence {
         switch self {
         case .votes(_, let campaigns):
             let candidates: String = l10n.names(NodeSet(campaigns.map { $0.candidate }))
-            return l10n.forms("card.illegalVote", ["nodes": candidates])
+            return l10n.forms("card.illegalVote", "nodes" => candidates)
         case .matchIndex(let leader, _, let match):
-            return l10n.forms("card.wrongMatch", ["leader": leader, "match": match])
+            return l10n.forms("card.wrongMatch", "leader" => leader, "match" => match)
         }
     }
 }

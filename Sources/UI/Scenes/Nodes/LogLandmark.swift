@@ -30,7 +30,7 @@ extension Scene {
     /// The landmarks of some nodes' logs, the most important first, without the changes of term.
     package func landmarks(of shown: [SceneNode]) -> [LogLandmark] {
         var found: [LogLandmark] = subjects(among: shown).map { .init(kind: .subject, index: $0) }
-        found.append(LogLandmark(kind: .newest, index: shown.map(\.log.last).max() ?? 0))
+        found.append(LogLandmark(kind: .newest, index: shown.map { $0.log.last }.max() ?? 0))
         for node in shown.sorted(by: { precedence(of: $0) > precedence(of: $1) }) {
             found += landmarks(of: node)
         }
@@ -43,7 +43,7 @@ extension Scene {
     }
 
     private func subjects(among shown: [SceneNode]) -> [LogIndex] {
-        var ranges: [ClosedRange<LogIndex>] = [namedEntries].compactMap(\.self)
+        var ranges: [ClosedRange<LogIndex>] = [namedEntries].compactMap { $0 }
         for node in shown {
             if case .entries(let range) = node.emphasis { ranges.append(range) }
             if let dropped = node.dropped { ranges.append(dropped.indices) }
@@ -52,7 +52,7 @@ extension Scene {
             range.count <= Self.mostNamedEntries
                 ? Array(range) : [range.lowerBound, range.upperBound]
         }
-        return [cursor.indexInView, headlineEntry?.index].compactMap(\.self) + named
+        return [cursor.indexInView, headlineEntry?.index].compactMap { $0 } + named
     }
 
     private func landmarks(of node: SceneNode) -> [LogLandmark] {

@@ -1,3 +1,4 @@
+import Localization
 import Narrators
 import RaftSim
 import TerminalUI
@@ -41,7 +42,7 @@ package struct NodeLogNote {
             )
             let stale = cluster.world.isStale(node.id) ? [reason] : []
             let pauses = cluster.world.pauses(of: node.id).map {
-                l10n.say("live.pausedNote", ["place": $0])
+                l10n.say("live.pausedNote", "place" => $0)
             }
             guard let first = (stale + pauses).first else { return nil }
             forms = [(stale + pauses).joined(separator: ", "), first]
@@ -56,7 +57,7 @@ package struct NodeLogNote {
         if let lost, !pictured.deletion {
             let entries = l10n.entries(lost)
             forms = l10n.forms(
-                node.isUp ? "rows.deletedEntries" : "rows.lostEntries", ["entries": entries])
+                node.isUp ? "rows.deletedEntries" : "rows.lostEntries", "entries" => entries)
             style = .noticeError
         } else if node.isUp,
             let waiting = node.waitingReads(l10n)
@@ -96,7 +97,7 @@ package struct NodeLogNote {
             return l10n.forms("rows.doomed")
         }
         switch conflict.reference {
-        case .leader(let leader): return l10n.forms("rows.contradicts", ["leader": leader])
+        case .leader(let leader): return l10n.forms("rows.contradicts", "leader" => leader)
         case .committed: return l10n.forms("rows.contradictsCommitted")
         }
     }
@@ -113,7 +114,7 @@ package struct NodeLogNote {
             return l10n.forms(own.vote == node.id ? "rows.writesOwnVote" : "rows.writesVote")
         }
         if peer.raft.transferee != .none {
-            return l10n.forms("grid.transfersTo", ["node": peer.raft.transferee])
+            return l10n.forms("grid.transfersTo", "node" => peer.raft.transferee)
         }
         if peer.raft.role == .leader, !cluster.world.quorum(of: node.id).voters.contains(node.id) {
             return l10n.forms("ballot.notVoter")
@@ -123,10 +124,10 @@ package struct NodeLogNote {
             cluster.leaders.contains(node.id)
             ? [] : cluster.unreachable(from: node.id).subtracting(NodeSet(cluster.leaders))
         if !cut.isEmpty {
-            return l10n.forms("rows.nothingTo", ["node": l10n.list(cut)])
+            return l10n.forms("rows.nothingTo", "node" => l10n.list(cut))
         }
         if node.clockRate != Node.trueClock {
-            return l10n.forms("node.clock", ["rate": l10n.share(node.clockRate)])
+            return l10n.forms("node.clock", "rate" => l10n.share(node.clockRate))
         }
         return node.bugs.isEmpty ? [] : l10n.forms("rows.bug")
     }
@@ -141,7 +142,7 @@ extension Node {
             !cluster.world.reachesMajority(id),
             let command = CommandFormatter(l10n).shortPut(log[log.lastIndex].payload)
         else { return nil }
-        return l10n.forms("grid.writeWaits", ["command": command])
+        return l10n.forms("grid.writeWaits", "command" => command)
     }
 
     /// What a leader's reads wait for; nil if none waits.

@@ -1,3 +1,4 @@
+import Localization
 import Narrators
 import RaftSim
 import TerminalUI
@@ -12,28 +13,29 @@ struct PageNotes: Localizing {
     func notes(on node: NodeState, _ glyphs: Glyphs) -> [[String]] {
         var notes: [[String]] = []
         if page.shows(.progress), let known = cluster.progress(of: node.id)?.progress {
-            let request = cluster.world.network.flightsInOrder.map(\.message).last {
+            let request = cluster.world.network.flightsInOrder.map { $0.message }.last {
                 $0.to == node.id && $0.kind == .append
             }
             if l10n.wording == .tinykv {
                 notes.append(
-                    forms("focus.labProgress", ["match": known.match, "next": known.next]))
+                    forms("focus.labProgress", "match" => known.match, "next" => known.next))
             } else if page.shows(.messages), let request {
-                notes.append(forms("focus.probe", ["next": known.next, "previous": request.index]))
+                notes.append(
+                    forms("focus.probe", "next" => known.next, "previous" => request.index))
             } else {
-                notes.append(forms("focus.progress", ["match": known.match, "next": known.next]))
+                notes.append(forms("focus.progress", "match" => known.match, "next" => known.next))
             }
         }
         if let new = page.newEntries(of: node) {
-            notes.append(forms("focus.appended", count: new.count, ["range": new.text(glyphs)]))
+            notes.append(forms("focus.appended", count: new.count, "range" => new.text(glyphs)))
         }
         if page.shows(.values), node.isUp, let data = peer(node)?.machine.data, data.count > 0 {
             let pairs: [String] = DataFormatter(l10n, naming: []).formsNamingKeys(data)
-            notes.append(pairs.map { say("data.labeled", ["data": $0]) })
+            notes.append(pairs.map { say("data.labeled", "data" => $0) })
         }
         if page.shows(.config), case let members = cluster.members, members.isJoint {
             notes.append(
-                halves { $0.voters.contains(node.id) }.map { [say("focus.in", ["halves": $0])] }
+                halves { $0.voters.contains(node.id) }.map { [say("focus.in", "halves" => $0)] }
                     ?? [])
         }
         return notes
@@ -44,7 +46,7 @@ struct PageNotes: Localizing {
         guard page.shows(.progress), page.shows(.messages), l10n.wording == .tinykv,
             cluster.progress(of: id) != nil
         else { return [] }
-        let messages = cluster.world.network.flightsInOrder.map(\.message)
+        let messages = cluster.world.network.flightsInOrder.map { $0.message }
         guard let message = messages.last(where: { $0.to == id || $0.from == id }) else {
             return []
         }
@@ -52,8 +54,8 @@ struct PageNotes: Localizing {
         case .append:
             return forms(
                 "focus.labAppend",
-                ["index": message.index, "term": message.logTerm, "commit": message.commit])
-        case .heartbeat: return forms("focus.labHeartbeat", ["commit": message.commit])
+                "index" => message.index, "term" => message.logTerm, "commit" => message.commit)
+        case .heartbeat: return forms("focus.labHeartbeat", "commit" => message.commit)
         default: return message.reject ? forms("focus.labReject") : []
         }
     }
@@ -65,7 +67,7 @@ struct PageNotes: Localizing {
             !file.data.isEmpty
         else { return [] }
         return DataFormatter(l10n, naming: []).forms(file.data).flatMap {
-            forms("focus.snapshot", ["pairs": $0])
+            forms("focus.snapshot", "pairs" => $0)
         }
     }
 
@@ -94,16 +96,16 @@ struct PageNotes: Localizing {
             let others: [RequestRecord] = recentRequests.filter { $0.number != subject?.number }
             let requests: [String] = (others + [subject].compactMap { $0 }).map(outcome)
             return requests.indices.map {
-                say("focus.client", ["requests": requests[$0...].joined(separator: ", ")])
+                say("focus.client", "requests" => requests[$0...].joined(separator: ", "))
             }
         }
         guard page.shows(.config) else { return [] }
         guard cluster.members.isJoint else {
-            return [say("focus.voters", ["nodes": l10n.list(cluster.quorum.voters)])]
+            return [say("focus.voters", "nodes" => l10n.list(cluster.quorum.voters))]
         }
         let sides = cluster.groups.compactMap { side in
             halves { $0.isReached(by: cluster.world.side(of: side).runningVoters) }.map {
-                say("focus.majorityOf", ["nodes": l10n.list(side), "halves": $0])
+                say("focus.majorityOf", "nodes" => l10n.list(side), "halves" => $0)
             }
         }
         return cluster.groups.count > 1 && page.shows(.quorum)
@@ -114,15 +116,15 @@ struct PageNotes: Localizing {
         let format = CommandFormatter(l10n)
         let command = format.short(request.payload)
         switch request.answer {
-        case nil: return say("focus.waiting", ["command": command])
+        case nil: return say("focus.waiting", "command" => command)
         case .result:
             guard let value = request.replies.compactMap(format.result).first else {
-                return say("focus.done", ["command": command])
+                return say("focus.done", "command" => command)
             }
-            return say("focus.returned", ["command": command, "answer": value])
+            return say("focus.returned", "command" => command, "answer" => value)
         case let error? where l10n.wording == .tinykv:
-            return say("focus.returned", ["command": command, "answer": format.answer(error)])
-        default: return say("focus.failed", ["command": command])
+            return say("focus.returned", "command" => command, "answer" => format.answer(error))
+        default: return say("focus.failed", "command" => command)
         }
     }
 

@@ -1,3 +1,4 @@
+import Localization
 import Narrators
 import RaftSim
 import TerminalUI
@@ -36,7 +37,7 @@ package struct RoleLabel {
             let name =
                 cluster.world.isDeposed(node.id)
                 ? l10n.lowercased(l10n.say("rows.oldLeader")) : l10n.name(role)
-            let both = l10n.say("grid.frozen", ["role": name])
+            let both = l10n.say("grid.frozen", "role" => name)
             self.init([both, l10n.say("nodes.frozen")], .rolePaused)
             frozenRole = [name]
             if role == .leader {
@@ -64,7 +65,7 @@ package struct RoleLabel {
             let format = QuorumFormatter(l10n)
             let unit: QuorumFormatter.Unit = role == .preCandidate ? .preVotes : .votes
             let tally = format.tally(unit, from: votes, of: quorum)
-            let spoken = l10n.say("rows.roleTally", ["role": name, "tally": tally])
+            let spoken = l10n.say("rows.roleTally", "role" => name, "tally" => tally)
             self.init([name], style, spoken: spoken)
         case .follower:
             let (forms, style) = RoleLabel.follower(status, in: cluster, l10n)
@@ -100,7 +101,7 @@ package struct RoleLabel {
         guard cluster.hasOtherLeader, let leader = status.leader, leader != .none else {
             return ([follower], .text)
         }
-        return ([l10n.say("rows.follows", ["leader": leader]), follower], .text)
+        return ([l10n.say("rows.follows", "leader" => leader), follower], .text)
     }
 }
 

@@ -1,3 +1,4 @@
+import Localization
 import Narrators
 import RaftSim
 import TerminalUI
@@ -23,25 +24,26 @@ package struct SceneCheck {
         question =
             l10n.forms(
                 l10n.wording == .tinykv ? "probe.labQuestion" : "probe.question",
-                ["index": probed.index, "term": probed.term])
-            + l10n.forms("probe.brief", ["index": probed.index, "term": probed.term])
+                "index" => probed.index, "term" => probed.term)
+            + l10n.forms("probe.brief", "index" => probed.index, "term" => probed.term)
         switch check.result {
         case .pending: answer = []
         case .missing: answer = l10n.forms("probe.missing")
         case .otherTerm(let term):
-            answer = l10n.forms("probe.otherTerm", ["own": term, "asked": probed.term])
+            answer = l10n.forms("probe.otherTerm", "own" => term, "asked" => probed.term)
         case .match(deleted: nil): answer = probed.index > 0 ? l10n.forms("probe.match") : []
         case .match(let deleted?):
             hasDeleted = true
             answer = l10n.forms(
-                "probe.deleted", ["entries": l10n.entries(deleted), "range": deleted.text(glyphs)])
+                "probe.deleted", "entries" => l10n.entries(deleted), "range" => deleted.text(glyphs)
+            )
         }
         guard probed.index > 0, !hasDeleted else {
             summary = answer
             return
         }
         summary = (answer.isEmpty ? ["t\(probed.term)?"] : answer).flatMap {
-            l10n.forms("probe.atIndex", ["index": probed.index, "text": $0])
+            l10n.forms("probe.atIndex", "index" => probed.index, "text" => $0)
         }
     }
 

@@ -1,3 +1,4 @@
+import Localization
 import Narrators
 import RaftSim
 import TerminalUI
@@ -114,7 +115,7 @@ package struct SceneNode {
     package func voteText(_ l10n: Localizer) -> String? {
         values[.vote].map {
             $0 == .node(.none)
-                ? l10n.say("grid.noVote") : l10n.say("grid.voted", ["node": $0.text(l10n)])
+                ? l10n.say("grid.noVote") : l10n.say("grid.voted", "node" => $0.text(l10n))
         }
     }
 }

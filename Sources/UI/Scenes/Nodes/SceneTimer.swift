@@ -49,6 +49,6 @@ package struct SceneTimer {
     package func length(among columns: Int) -> Int {
         let scale: Microseconds = max(1, longest.microseconds)
         let length = (Microseconds(columns) * min(left.microseconds, scale) + scale / 2) / scale
-        return max(1, Int(length))
+        return max(1, Int(clamping: length))
     }
 }

@@ -11,7 +11,7 @@ extension Scene {
     /// the ballots, the table has every campaign that is known.
     package var tabledCampaigns: [Campaign] {
         guard !viewpoint.areLogsGiven else { return [] }
-        guard cursor.ballot == nil else { return ballots?.campaigns.map(\.campaign) ?? [] }
+        guard cursor.ballot == nil else { return ballots?.campaigns.map { $0.campaign } ?? [] }
         guard viewpoint.hasBallots, viewpoint.shows(.ballots) else { return [] }
         // Other elections would only take the room that a finding's evidence needs.
         switch evidence {
@@ -26,7 +26,7 @@ extension Scene {
             let isSuperseded: Bool = live.contains { $0.candidate == campaign.candidate }
             return campaign.outcome != .running
                 && (isTold(campaign) || !isSuperseded && lingers(shown))
-        }.map(\.campaign)
+        }.map { $0.campaign }
         return (live + over).sorted { ($0.candidate, $0.id) < ($1.candidate, $1.id) }
     }
 

@@ -1,3 +1,4 @@
+import Localization
 import Narrators
 import RaftSim
 import TerminalUI
@@ -92,7 +93,7 @@ package struct SceneBallot {
             detail = format.forms("ballot.traveling")
             summary =
                 detail.map {
-                    format.say("ballot.answerAndState", ["answer": labels[0], "state": $0])
+                    format.say("ballot.answerAndState", "answer" => labels[0], "state" => $0)
                 } + summary
         case .reply(.delivered):
             let isLate: Bool = campaign.outcome != .running
@@ -124,7 +125,7 @@ package struct SceneBallot {
         summary = labels + bare
         if let fate = Self.fateOfRefusal(at: ballot.stage, format) {
             func withFate(_ answer: String) -> [String] {
-                fate.map { format.say("ballot.answerAndState", ["answer": answer, "state": $0]) }
+                fate.map { format.say("ballot.answerAndState", "answer" => answer, "state" => $0) }
             }
             // Without parentheses, "no" above "sent" would read as "not sent".
             let asides: [String] = withFate("").map { text in String(text.drop { $0 == " " }) }
@@ -139,7 +140,7 @@ package struct SceneBallot {
         }
         var brief: [String] = []
         if case .no(.votedFor(let other)) = ballot.answer {
-            brief = format.forms("ballot.votedBriefly", ["node": other])
+            brief = format.forms("ballot.votedBriefly", "node" => other)
         }
         wordings.append(Wording(answer: bare, detail: reasons + brief))
     }

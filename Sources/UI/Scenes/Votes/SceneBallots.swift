@@ -1,3 +1,4 @@
+import Localization
 import Narrators
 import RaftSim
 import TerminalUI
@@ -23,7 +24,7 @@ package struct SceneBallots: Localizing {
         self.cluster = cluster
         self.l10n = l10n
         let world = cluster.world
-        let current = world.currentCampaigns.map(\.id)
+        let current = world.currentCampaigns.map { $0.id }
         let hasPast = viewpoint.page == nil || viewpoint.cursor.ballot != nil
         let selected: Campaign? = world.currentCampaigns.last {
             $0.candidate == viewpoint.cursor.node
@@ -61,13 +62,13 @@ package struct SceneBallots: Localizing {
         guard !campaign.isPreVote, campaign.rounds == 1 else { return [] }
         let world = cluster.world
         let rivals = world.campaigns.all.filter(campaign.competes)
-        let winners = NodeSet(rivals.filter { $0.outcome == .won }.map(\.candidate))
+        let winners = NodeSet(rivals.filter { $0.outcome == .won }.map { $0.candidate })
         guard winners.isEmpty else {
-            return forms("ballot.winner", count: winners.count, ["nodes": l10n.names(winners)])
+            return forms("ballot.winner", count: winners.count, "nodes" => l10n.names(winners))
         }
         if rivals.count == 1 {
             return world.cannotWin(campaign)
-                ? forms("ballot.cannotWin", ["node": campaign.candidate]) : []
+                ? forms("ballot.cannotWin", "node" => campaign.candidate) : []
         }
         guard world.nobodyCanWin(campaign.term) else { return [] }
         return forms(

@@ -1,3 +1,4 @@
+import Localization
 import Narrators
 import RaftSim
 import TerminalUI
@@ -104,7 +105,7 @@ package struct SceneTally {
         let entry = Position(index: index, term: term)
         if world.fate(of: entry).isSuperseded { return true }
         // A node in a later term rejects this leader's entries.
-        let accepting = NodeSet(world.states.filter { $0.term ?? term <= term }.map(\.id))
+        let accepting = NodeSet(world.states.filter { $0.term ?? term <= term }.map { $0.id })
         let recipients: NodeSet = world.reachable(from: leader.id).intersection(accepting)
         var possible: NodeSet = counted.union(recipients).union([leader.id])
         let quorum: Quorum = world.quorum(of: leader.id)
@@ -134,12 +135,12 @@ package struct SceneTally {
         else { return [] }
         if index <= cluster.committed {
             // An earlier leader has committed it, which this one can't know.
-            return l10n.forms("tally.olderTermUnproven", ["index": index, "term": term])
+            return l10n.forms("tally.olderTermUnproven", "index" => index, "term" => term)
         }
         // Of a leader with a bug, or of foreign code, we know only what the rule says.
         return l10n.forms(
             cluster.world.nodesFollowRules ? "tally.olderTerm" : "tally.olderTermByRule",
-            ["index": index, "term": term])
+            "index" => index, "term" => term)
     }
 }
 
@@ -149,7 +150,7 @@ extension SceneTally {
         switch subject {
         case .votes: l10n.forms("tally.ofVotes")
         case .preVotes: l10n.forms("tally.ofPreVotes")
-        case .entry(let index): l10n.forms("tally.ofEntry", ["index": index])
+        case .entry(let index): l10n.forms("tally.ofEntry", "index" => index)
         }
     }
 
@@ -174,7 +175,7 @@ extension SceneTally {
         let format = TallyFormatter(counted, of: quorum, l10n)
         guard !isLowerBound else {
             guard quorum.outgoing == nil else { return format.needsInAll }
-            return l10n.forms("tally.hasAtLeast", ["counted": shares[0].counted])
+            return l10n.forms("tally.hasAtLeast", "counted" => shares[0].counted)
         }
         return switch subject {
         case .votes: format.needs(.votes)

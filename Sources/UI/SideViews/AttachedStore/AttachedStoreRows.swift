@@ -1,3 +1,4 @@
+import Localization
 import LogEvents
 import Narrators
 import RaftSim
@@ -45,23 +46,21 @@ struct AttachedDiskRows: AttachedStoreRows, Localizing {
             guard let state = ReportedDisk.LocalState(record) else { break }
             row.contents = say(
                 "disk.localState",
-                [
-                    "term": state.term, "vote": state.vote == 0 ? "--" : "n\(state.vote)",
-                    "commit": state.commit,
-                    "last": Position(index: state.lastIndex, term: state.lastTerm),
-                ])
+                "term" => state.term, "vote" => state.vote == 0 ? "--" : "n\(state.vote)",
+                "commit" => state.commit,
+                "last" => Position(index: state.lastIndex, term: state.lastTerm))
         case .applyState:
             row = AttachedStoreRow(name: "RaftApplyState")
             guard let state = ReportedDisk.ApplyState(record) else { break }
             let truncated = Position(index: state.truncatedIndex, term: state.truncatedTerm)
             row.contents = say(
-                "disk.applyState", ["applied": state.applied, "truncated": truncated])
+                "disk.applyState", "applied" => state.applied, "truncated" => truncated)
         case .regionState:
             row = AttachedStoreRow(name: "RegionLocalState", contents: say("disk.present"))
         case .entry(let index): row = entry(index, term: record.value ?? "")
         case .data(let key):
             row = AttachedStoreRow(
-                name: say("disk.data", ["key": key]), contents: record.value ?? "")
+                name: say("disk.data", "key" => key), contents: record.value ?? "")
         case .other(let key):
             guard isNew else { return nil }
             row = AttachedStoreRow(name: key, contents: l10n.size(record.numbers.first ?? 0))
@@ -72,14 +71,14 @@ struct AttachedDiskRows: AttachedStoreRows, Localizing {
     }
 
     private func entry(_ index: Int, term: String) -> AttachedStoreRow {
-        var row = AttachedStoreRow(name: say("disk.entry", ["index": index]), contents: "t" + term)
+        var row = AttachedStoreRow(name: say("disk.entry", "index" => index), contents: "t" + term)
         if index <= node.disk.applyState?.truncatedIndex ?? 0 {
             (row.contents, row.style) = (
-                say("disk.truncatedEntry", ["contents": row.contents]), .textDim
+                say("disk.truncatedEntry", "contents" => row.contents), .textDim
             )
         } else if index > node.disk.localState?.lastIndex ?? .max {
             (row.contents, row.style) = (
-                say("disk.staleEntry", ["contents": row.contents]), .logConflict
+                say("disk.staleEntry", "contents" => row.contents), .logConflict
             )
         }
         return row
@@ -110,12 +109,12 @@ struct AttachedRequestRows: AttachedStoreRows {
             case nil:
                 row.style = .messageDelayed
                 row.contents =
-                    request.index.map { l10n.say("clients.atIndex", ["index": $0]) }
+                    request.index.map { l10n.say("clients.atIndex", "index" => $0) }
                     ?? l10n.say("clients.noReply")
             }
             return row
         }
-        let hint = l10n.say("clients.noRequest", ["key": l10n.key(.propose)])
+        let hint = l10n.say("clients.noRequest", "key" => l10n.key(.propose))
         rows = all.isEmpty ? [AttachedStoreRow(name: hint, style: .textDim)] : all
     }
 }

@@ -28,7 +28,7 @@ struct AttachedStoreView<Rows: AttachedStoreRows>: SidePane {
 
     func render(in rect: Rect, on buffer: inout ScreenBuffer) {
         let rows = contents?.rows ?? []
-        let width = rows.filter { !$0.contents.isEmpty }.map(\.name.count).max() ?? 0
+        let width = rows.filter { !$0.contents.isEmpty }.map { $0.name.count }.max() ?? 0
         let first = min(context.offset, max(0, rows.count - rect.height))
         for (index, row) in rows.dropFirst(first).prefix(rect.height).enumerated() {
             var pen = TableRowWriter(rect.row(index))

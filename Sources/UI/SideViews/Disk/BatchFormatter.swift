@@ -1,3 +1,4 @@
+import Localization
 import Narrators
 import RaftSim
 
@@ -23,7 +24,7 @@ struct BatchFormatter: Localizing {
         }
         return say(
             followsOthers ? "disk.moreBatches" : "disk.batches", count: batches.count,
-            ["fates": counts.joined(separator: ", ")])
+            "fates" => counts.joined(separator: ", "))
     }
 
     /// One or two lines: the changes to the contents of its database, and those to the indexes.
@@ -69,9 +70,9 @@ struct BatchFormatter: Localizing {
             }
         }
         return [
-            entries(written).map { say("disk.putEntries", ["entries": $0]) },
-            entries(deleted).map { say("disk.deleteEntries", ["entries": $0]) },
-        ].compactMap(\.self)
+            entries(written).map { say("disk.putEntries", "entries" => $0) },
+            entries(deleted).map { say("disk.deleteEntries", "entries" => $0) },
+        ].compactMap { $0 }
     }
 
     private func entries(_ indexes: [LogIndex]) -> String? {
@@ -91,7 +92,7 @@ struct BatchFormatter: Localizing {
         case .put(let record):
             if case .session = record.key { return DiskRecordFormatter(l10n).name(record.key) }
             guard case .data(let key) = record.key else { return nil }
-            return say("disk.putPair", ["pair": commands.pair(key, record.value)])
+            return say("disk.putPair", "pair" => commands.pair(key, record.value))
         case .delete(let key):
             guard case .data(let key) = key else { return nil }
             return commands.full(KeyValueCommand([.delete(key: key)]).payload)
@@ -103,6 +104,6 @@ struct BatchFormatter: Localizing {
         _ old: Record, _ new: Record, in fields: (Record) -> [StateFormatter.Field]
     ) -> [String] {
         let oldFields = fields(old)
-        return fields(new).filter { !oldFields.contains($0) }.map(\.text)
+        return fields(new).filter { !oldFields.contains($0) }.map { $0.text }
     }
 }

@@ -1,3 +1,4 @@
+import Localization
 import Narrators
 import RaftSim
 import TerminalUI
@@ -98,7 +99,7 @@ struct DatabaseView: View, Localizing {
     }
 
     private var leastMemoryWidth: Int {
-        let texts = [say("disk.memory")] + rows.compactMap(\.memory.last)
+        let texts = [say("disk.memory")] + rows.compactMap { $0.memory.last }
         return 1 + (texts.map { TextMetrics.width($0) }.max() ?? 0)
     }
 
@@ -110,7 +111,7 @@ struct DatabaseView: View, Localizing {
             let mark: String = row.isChanged ? String(Self.changeMark) : ""
             var item = field(named: "  \(row.name) ", (row.disk.last ?? "") + mark, of: row)
             if row.differs, let value = row.memory.last {
-                item.append(" " + say("disk.inMemory", ["value": value]), .messageDelayed)
+                item.append(" " + say("disk.inMemory", "value" => value), .messageDelayed)
             }
             if line.width(glyphs) + item.width(glyphs) > columns {
                 lines.append(line)

@@ -1,3 +1,4 @@
+import Localization
 import Narrators
 import RaftSim
 
@@ -10,14 +11,14 @@ struct DiskRecordFormatter: Localizing {
     /// What a record is called; TinyKV's names.
     func name(_ key: RecordKey) -> String {
         switch key {
-        case .entry(_, let index): say("disk.entry", ["index": index])
+        case .entry(_, let index): say("disk.entry", "index" => index)
         case .raftLocalState: "RaftLocalState"
         case .raftApplyState: "RaftApplyState"
         case .regionLocalState: "RegionLocalState"
         case .storeIdent: "StoreIdent"
-        case .session(_, let client): say("disk.session", ["client": client])
+        case .session(_, let client): say("disk.session", "client" => client)
         case .data(let key):
-            say("disk.data", ["key": l10n.text(key, limit: 40)])
+            say("disk.data", "key" => l10n.text(key, limit: 40))
         }
     }
 
@@ -30,7 +31,7 @@ struct DiskRecordFormatter: Localizing {
         let (position, count) = (file.position, file.data.count)
         return say(
             file.isApplied ? "disk.fileTakenOver" : "disk.fileContents", count: count,
-            ["kind": kind, "place": position])
+            "kind" => kind, "place" => position)
     }
 
     func name(_ status: RegionLocalState.Status) -> String {
@@ -54,25 +55,21 @@ struct DiskRecordFormatter: Localizing {
             let vote = state.hardState.vote == .none ? "--" : l10n.name(state.hardState.vote)
             return say(
                 "disk.localState",
-                [
-                    "term": state.hardState.term, "vote": vote, "commit": state.hardState.commit,
-                    "last": state.last,
-                ])
+                "term" => state.hardState.term, "vote" => vote, "commit" => state.hardState.commit,
+                "last" => state.last)
         case .raftApplyState:
             guard let state = RaftApplyState(encoded: record.value) else { break }
             return say(
-                "disk.applyState", ["applied": state.applied, "truncated": state.truncated])
+                "disk.applyState", "applied" => state.applied, "truncated" => state.truncated)
         case .regionLocalState:
             guard let state = RegionLocalState(encoded: record.value) else { break }
             return say(
                 "disk.regionState",
-                [
-                    "status": name(state.status), "epoch": state.region.epoch,
-                    "voters": l10n.list(state.region.configuration.voters),
-                ])
+                "status" => name(state.status), "epoch" => state.region.epoch,
+                "voters" => l10n.list(state.region.configuration.voters))
         case .storeIdent:
             guard let ident = StoreIdent(encoded: record.value) else { break }
-            return say("disk.ident", ["cluster": ident.cluster, "store": ident.store])
+            return say("disk.ident", "cluster" => ident.cluster, "store" => ident.store)
         case .session(_, let client):
             guard let session = ClientSession(client: client, encoded: record.value) else { break }
             return contents(session)
@@ -86,9 +83,9 @@ struct DiskRecordFormatter: Localizing {
         let answer = session.replies.compactMap(CommandFormatter(l10n).result).joined(
             separator: "; ")
         return answer.isEmpty
-            ? say("disk.sessionState", ["serial": session.serial, "place": session.position])
+            ? say("disk.sessionState", "serial" => session.serial, "place" => session.position)
             : say(
                 "disk.sessionAnswer",
-                ["serial": session.serial, "place": session.position, "answer": answer])
+                "serial" => session.serial, "place" => session.position, "answer" => answer)
     }
 }

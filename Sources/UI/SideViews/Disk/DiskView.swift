@@ -1,3 +1,4 @@
+import Localization
 import Narrators
 import RaftSim
 import TerminalUI
@@ -101,18 +102,18 @@ struct DiskView: View {
             context.page?.entries != nil && compacted > context.world.options.start.index
         let isWanted: Bool = context.isZoomed || hasMovedEntries
         let dummyEntry = isWanted ? disk.dummyEntry : nil
-        let notes = disk.notes + [dummyEntry].compactMap(\.self)
+        let notes = disk.notes + [dummyEntry].compactMap { $0 }
         let joined = notes.joined(separator: "   ")
         return notes.count > 1 && TextMetrics.width(joined) <= columns ? [joined] : notes
     }
 
     private func remarks(on disk: DiskViewModel) -> [String] {
         let offersZoom = context.showsKeys && !context.isZoomed
-        let hasChanges: Bool = Database.allCases.flatMap(disk.rows).contains(where: \.isChanged)
+        let hasChanges: Bool = Database.allCases.flatMap(disk.rows).contains { $0.isChanged }
         let legend: [String] = hasChanges ? [say("disk.lastWritten")] : []
         guard context.page == nil, context.chrome.hasRemarks else { return legend }
         return legend + disk.remarks
-            + (offersZoom ? [say("disk.zoomHint", ["key": l10n.key(.zoom)])] : [])
+            + (offersZoom ? [say("disk.zoomHint", "key" => l10n.key(.zoom))] : [])
     }
 }
 

@@ -1,3 +1,4 @@
+import Localization
 import Narrators
 import RaftSim
 import TerminalUI
@@ -169,21 +170,21 @@ struct DiskViewModel: Localizing {
         // The row of a crashed node has the commit index that a restart would find.
         let applied: LogIndex = peer.disk.keyValue.durable.apply.applied.index
         if !isUp, applied > storedCommit {
-            notes.append(say("disk.impliedCommit", ["index": applied]))
+            notes.append(say("disk.impliedCommit", "index" => applied))
         }
         if let range = undeletedEntries {
             notes.append(
                 say(
                     l10n.wording == .tinykv ? "disk.labUndeleted" : "disk.undeleted",
-                    ["indexes": indexes(range)]))
+                    "indexes" => indexes(range)))
         }
         if let first = raft.orphans.first?.index, let last = raft.orphans.last?.index {
-            notes.append(say("disk.orphans", ["indexes": indexes(first...last)]))
+            notes.append(say("disk.orphans", "indexes" => indexes(first...last)))
         }
         let files = files.reversed().map(describe)
         if !files.isEmpty {
             notes.append(
-                say("disk.files", count: files.count, ["files": files.joined(separator: ", ")]))
+                say("disk.files", count: files.count, "files" => files.joined(separator: ", ")))
         }
         return notes
     }
@@ -191,9 +192,9 @@ struct DiskViewModel: Localizing {
     private func describe(_ file: SnapshotFile) -> String {
         let index = file.position.index
         switch file.kind {
-        case .generated: return say("disk.fileGenerated", ["index": index])
+        case .generated: return say("disk.fileGenerated", "index" => index)
         case .received:
-            return say(file.isApplied ? "disk.fileLoaded" : "disk.fileReceived", ["index": index])
+            return say(file.isApplied ? "disk.fileLoaded" : "disk.fileReceived", "index" => index)
         }
     }
 
@@ -211,7 +212,7 @@ struct DiskViewModel: Localizing {
         guard isUp else { return nil }
         let base = peer.raft.log.entries.base
         return say(
-            "disk.dummy", ["place": base, "index": base.index == 0 ? "i" : "\(base.index)+i"])
+            "disk.dummy", "place" => base, "index" => base.index == 0 ? "i" : "\(base.index)+i")
     }
 }
 

@@ -1,3 +1,4 @@
+import Localization
 import Narrators
 import RaftSim
 import TerminalUI
@@ -35,10 +36,10 @@ struct RecordListViewModel: Localizing {
             var row = self.row(record)
             if case .entry(_, let index) = record.key {
                 if index <= truncated {
-                    row.contents = say("disk.truncatedEntry", ["contents": row.contents])
+                    row.contents = say("disk.truncatedEntry", "contents" => row.contents)
                     row.style = .textDim
                 } else if index > last {
-                    row.contents = say("disk.staleEntry", ["contents": row.contents])
+                    row.contents = say("disk.staleEntry", "contents" => row.contents)
                     row.style = .logConflict
                 }
             }

@@ -1,3 +1,4 @@
+import Localization
 import Narrators
 import RaftSim
 
@@ -75,6 +76,6 @@ package struct LinearFormatter: Localizing {
 
     /// `12.3 ms`.
     package func duration(_ span: Duration) -> String {
-        say("linear.ms", ["dropLast": l10n.milliseconds(span).dropLast(2)])
+        say("linear.ms", "dropLast" => l10n.milliseconds(span).dropLast(2))
     }
 }

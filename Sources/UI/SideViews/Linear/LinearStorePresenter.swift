@@ -1,3 +1,4 @@
+import Localization
 import Narrators
 import RaftSim
 
@@ -15,13 +16,13 @@ struct LinearStorePresenter: Localizing {
     func readyLoop(of id: NodeID) -> [String] {
         guard let node = context.world.node(id) else { return [] }
         guard node.isUp else {
-            return [format.line(.now, say("linear.isDownItsQueue", ["id": id]))]
+            return [format.line(.now, say("linear.isDownItsQueue", "id" => id))]
         }
         guard let loop = LoopViewModel(node, in: context.world, l10n) else { return [] }
         let ready = ReadyViewModel(loop, events: context.history.events)
         let parts = loop.phase == .idle ? [ready.heading, ready.title] : [ready.heading]
         let heading = parts.map { format.punctuated($0.capitalizedFirst) }
-        var lines = [([say("linear.readyLoopOf", ["id": id])] + heading).joined(separator: " ")]
+        var lines = [([say("linear.readyLoopOf", "id" => id)] + heading).joined(separator: " ")]
         if let softState = ready.softState { lines.append(sentence(softState)) }
         lines += ready.calls.map(line)
         lines += LoopLines(loop: loop, events: context.history.events).all.map { line in
@@ -34,19 +35,19 @@ struct LinearStorePresenter: Localizing {
     private func line(_ call: ReadyViewModel.Call) -> String {
         let status = call.status.forms(l10n).prefix(1) + call.destination.prefix(1)
         let head = say(
-            "loop.spokenCall", ["call": call.name, "status": status.joined(separator: ", ")])
+            "loop.spokenCall", "call" => call.name, "status" => status.joined(separator: ", "))
         return ([head] + call.fields.map(sentence)).joined(separator: " ")
     }
 
     private func sentence(_ field: ReadyViewModel.Field) -> String {
-        say("loop.spokenField", ["field": field.name, "value": field.forms.first ?? ""])
+        say("loop.spokenField", "field" => field.name, "value" => field.forms.first ?? "")
     }
 
     func disk(of id: NodeID) -> [String] {
         guard let disk = DiskViewModel(id, in: context.world, l10n) else { return [] }
-        var lines = [say("linear.diskOf", ["id": id])]
+        var lines = [say("linear.diskOf", "id" => id)]
         for database in Database.allCases {
-            lines.append(say("disk.spokenDatabase", ["name": database.name(l10n)]))
+            lines.append(say("disk.spokenDatabase", "name" => database.name(l10n)))
             lines += disk.rows(of: database).map(line)
         }
         lines += (disk.notes + disk.remarks).map { format.line(.note, $0) }
@@ -62,9 +63,9 @@ struct LinearStorePresenter: Localizing {
         let name = row.record.map { "\($0) \(row.name)" } ?? row.name
         let disk = row.disk.first ?? ""
         guard let memory = row.memory.first else {
-            return say("disk.spokenDiskRow", ["name": name, "disk": disk])
+            return say("disk.spokenDiskRow", "name" => name, "disk" => disk)
         }
-        return say("disk.spokenRow", ["name": name, "memory": memory, "disk": disk])
+        return say("disk.spokenRow", "name" => name, "memory" => memory, "disk" => disk)
     }
 
     private func batches(_ batches: [WriteBatch]) -> [String] {
@@ -73,11 +74,9 @@ struct LinearStorePresenter: Localizing {
         let lines = shown.map { batch in
             say(
                 "disk.spokenBatch",
-                [
-                    "name": batch.database.batchName(l10n),
-                    "fate": words.names(of: batch.fate).first ?? "",
-                    "changes": words.lines(of: batch).joined(separator: ", "),
-                ])
+                "name" => batch.database.batchName(l10n),
+                "fate" => words.names(of: batch.fate).first ?? "",
+                "changes" => words.lines(of: batch).joined(separator: ", "))
         }
         guard !omitted.isEmpty else { return lines }
         return lines + [format.line(.note, words.tally(of: omitted, followsOthers: true))]
@@ -86,7 +85,7 @@ struct LinearStorePresenter: Localizing {
     private func records(_ records: [RecordListViewModel.Record]) -> [String] {
         let start = min(context.offset, max(0, records.count - 1))
         let lines = records.dropFirst(start).prefix(Self.limit).map { record in
-            say("linear.record", ["name": record.name]) + " "
+            say("linear.record", "name" => record.name) + " "
                 + format.fields([
                     (say("linear.contents"), record.contents),
                     (say("linear.bytes"), record.size),

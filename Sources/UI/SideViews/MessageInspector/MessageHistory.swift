@@ -1,3 +1,4 @@
+import Localization
 import Narrators
 import RaftSim
 
@@ -163,9 +164,9 @@ extension MessageHistory.Missing {
         case .neverSent(let count):
             count == 0
                 ? l10n.say("inspect.noMessageWasSent")
-                : l10n.say("inspect.thereIsNoTo", count: count, ["number": number])
+                : l10n.say("inspect.thereIsNoTo", count: count, "number" => number)
         case .sentLater(let step):
-            l10n.say("inspect.isSentAtStep", ["number": number, "step": step])
+            l10n.say("inspect.isSentAtStep", "number" => number, "step" => step)
         }
     }
 }

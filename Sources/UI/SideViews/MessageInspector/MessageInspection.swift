@@ -1,3 +1,4 @@
+import Localization
 import Narrators
 import RaftSim
 import Scenes
@@ -46,11 +47,9 @@ package struct MessageInspection: Hashable, Sendable {
         let message = flight.message
         title = l10n.say(
             "inspect.to",
-            [
-                "number": flight.number, "flight": MessageFormatter(l10n).name(flight),
-                "from": message.from,
-                "to": message.to,
-            ])
+            "number" => flight.number, "flight" => MessageFormatter(l10n).name(flight),
+            "from" => message.from,
+            "to" => message.to)
         rows = builder.rows(of: flight)
     }
 }
@@ -79,7 +78,7 @@ private struct InspectionBuilder: Localizing {
 
     private func heading(_ interpreter: MessageInterpreter) -> String? {
         interpreter.receiver.map {
-            say(history.end == nil ? "inspect.fieldsNow" : "inspect.fieldsOnArrival", ["id": $0.id])
+            say(history.end == nil ? "inspect.fieldsNow" : "inspect.fieldsOnArrival", "id" => $0.id)
         }
     }
 
@@ -96,7 +95,7 @@ private struct InspectionBuilder: Localizing {
         let unused = MessageField.allCases.filter { !used.contains($0) }
         if !unused.isEmpty {
             let names = unused.map { fields.name($0, in: message.kind) }.joined(separator: ", ")
-            rows.append(.note(say("inspect.notUsedByThis", ["separator": names])))
+            rows.append(.note(say("inspect.notUsedByThis", "separator" => names)))
         }
         guard !message.entries.isEmpty else { return rows }
         rows.append(.heading(say("inspect.entries")))
@@ -122,7 +121,7 @@ private struct InspectionBuilder: Localizing {
         let entries = message.entries.map { entry in
             Row.field("\(entry.position)", CommandFormatter(l10n).full(entry.payload), "")
         }
-        let sent = say("inspect.atStep", ["number": history.sentStep])
+        let sent = say("inspect.atStep", "number" => history.sentStep)
         let title = flight.completeMessage == nil ? nil : heading(interpreter)
         return [.heading(title ?? say("seen.fields"))] + fields
             + (entries.isEmpty ? [] : [.heading(say("live.entries"))] + entries)
@@ -138,7 +137,7 @@ private struct InspectionBuilder: Localizing {
             .field(say("inspect.transfer"), "s\(chunk.transfer)", say("inspect.theSnapshotOnIts")),
             .field(
                 say("inspect.chunk"),
-                say("inspect.of", count: chunk.count, ["number": chunk.number + 1]),
+                say("inspect.of", count: chunk.count, "number" => chunk.number + 1),
                 chunk.number == 0
                     ? say("inspect.theFirstOneIt") : say("inspect.pieceOfTheState")),
             .field(
@@ -184,7 +183,7 @@ private struct InspectionBuilder: Localizing {
             Row.heading(say("inspect.onTheWay")),
             .field(
                 say("inspect.sent"), l10n.time(history.sentAt),
-                say("inspect.atStep", ["number": history.sentStep])),
+                say("inspect.atStep", "number" => history.sentStep)),
         ]
         if history.end == nil, history.world.pace == .auto {
             let progress = FlightProgress(flight, at: history.world.now)
@@ -193,12 +192,12 @@ private struct InspectionBuilder: Localizing {
         }
         rows.append(
             .field(
-                say("inspect.link"), say("inspect.to2", ["from": message.from, "to": message.to]),
+                say("inspect.link"), say("inspect.to2", "from" => message.from, "to" => message.to),
                 LinkFormatter(l10n).state(link, history.world.options)))
         rows.append(
             .field(
                 say("inspect.size"), l10n.size(flight.size),
-                say("inspect.onTheWireWith", ["header": Flight.header])))
+                say("inspect.onTheWireWith", "header" => Flight.header)))
         if let original = flight.original {
             rows.append(
                 .field(say("inspect.copyOf"), "m\(original)", say("inspect.theSameMessageOnce")))
@@ -214,7 +213,7 @@ private struct InspectionBuilder: Localizing {
         let isLog = history.world.source == .log
         rows += history.inputs.map { entry in
             Row(
-                name: say("inspect.step", ["number": entry.step]),
+                name: say("inspect.step", "number" => entry.step),
                 value: l10n.time(entry.time),
                 text: intervention(entry.input), style: .messageDelayed)
         }
@@ -225,7 +224,7 @@ private struct InspectionBuilder: Localizing {
         let isLost = end.event.node == .none
         rows.append(
             Row(
-                name: say("inspect.step", ["number": end.step]), value: l10n.time(end.time),
+                name: say("inspect.step", "number" => end.step), value: l10n.time(end.time),
                 text: EventNarrator(l10n).sentence(end.event),
                 style: isLost ? .messageLost : .messageReplyOK))
         let isNews = end.consequences.contains { consequence($0) != nil }
@@ -238,7 +237,7 @@ private struct InspectionBuilder: Localizing {
             shown = event.step
             rows.append(
                 Row(
-                    name: isSame ? "" : say("inspect.step", ["number": event.step]),
+                    name: isSame ? "" : say("inspect.step", "number" => event.step),
                     value: isSame ? "" : l10n.time(event.time), text: text,
                     style: event.kind.isFact ? .menu : .textDim))
         }
@@ -254,7 +253,7 @@ private struct InspectionBuilder: Localizing {
         if flight.isHeld { return say("inspect.itIsHeldBack") }
         if flight.isWaiting { return say("inspect.itWaitsAtA") }
         if flight.isBehind { return say("inspect.itWaitsForAnother") }
-        return say("inspect.leftOf", ["left": l10n.milliseconds(progress.left)]) + " "
+        return say("inspect.leftOf", "left" => l10n.milliseconds(progress.left)) + " "
             + l10n.milliseconds(Duration(microseconds: progress.total))
     }
 
@@ -265,7 +264,7 @@ private struct InspectionBuilder: Localizing {
         case .message(_, .drop): say("inspect.aPersonDropsIt")
         case .message(_, .duplicate): say("inspect.aPersonDoublesIt")
         case .message(_, .delay(let span)):
-            say("inspect.aPersonDelaysIt", ["span": l10n.milliseconds(span)])
+            say("inspect.aPersonDelaysIt", "span" => l10n.milliseconds(span))
         case .message(_, .hold): say("inspect.aPersonHoldsIt")
         case .message(_, .release): say("inspect.aPersonLetsIt")
         default: "\(input)"

@@ -1,3 +1,4 @@
+import Localization
 import Narrators
 import RaftCore
 import RaftSim
@@ -65,7 +66,7 @@ struct MessageInterpreter: Localizing {
 
     /// A field's meaning, and then the receiver's own value, if it has one to compare.
     func meaning(of field: MessageField) -> String {
-        [definition(of: field), ownValue(for: field)].compactMap(\.self).joined(separator: " ")
+        [definition(of: field), ownValue(for: field)].compactMap { $0 }.joined(separator: " ")
     }
 
     /// What the receiver has at the index of an entry.
@@ -91,7 +92,7 @@ struct MessageInterpreter: Localizing {
             return say(
                 message.kind == .heartbeat ? "inspect.cappedCommit" : "inspect.leadersCommit")
         case .reject: return answerDefinition
-        case .rejectHint: return say("inspect.hint", ["from": message.from])
+        case .rejectHint: return say("inspect.hint", "from" => message.from)
         case .snapshot: return say("inspect.lastIncludedIndex")
         case .snapshotTerm: return say("inspect.lastIncludedTerm")
         case .members: return say("inspect.whoBelongsToThe")
@@ -103,7 +104,7 @@ struct MessageInterpreter: Localizing {
         switch message.kind {
         case .append, .heartbeat, .snapshot: say("inspect.leaderOfTerm")
         case .vote: say("inspect.theCandidate")
-        case .preVote: say("inspect.whoAsksAPromise", ["id": id])
+        case .preVote: say("inspect.whoAsksAPromise", "id" => id)
         case .appendResponse, .voteResponse, .preVoteResponse, .heartbeatResponse:
             say("inspect.whoAnswersItCounts")
         case .proposal: say("inspect.whoHandsOnA")
@@ -120,7 +121,7 @@ struct MessageInterpreter: Localizing {
         case .answered:
             say(
                 message.reject ? "inspect.thePlaceAtWhich" : "inspect.holdsEverythingUpTo",
-                ["from": message.from])
+                "from" => message.from)
         case .previous:
             say(message.index == 0 ? "inspect.theEntriesBeginWith" : "inspect.previousIndex")
         case .readable: say("inspect.readIndex")
@@ -133,7 +134,7 @@ struct MessageInterpreter: Localizing {
         case .last: say("inspect.theTermThereA")
         case .answered: say("inspect.hintTerm")
         case .previous where message.index == 0: say("inspect.beforeTheFirstEntry")
-        case .previous: say("inspect.theTermOfThat", ["id": id])
+        case .previous: say("inspect.theTermOfThat", "id" => id)
         case .readable, .none: ""
         }
     }
@@ -141,12 +142,12 @@ struct MessageInterpreter: Localizing {
     private var answerDefinition: String {
         if message.kind == .appendResponse {
             return say(
-                message.reject ? "inspect.rejected" : "inspect.accepted", ["from": message.from])
+                message.reject ? "inspect.rejected" : "inspect.accepted", "from" => message.from)
         }
         if message.rejectsEarlierElection {
-            return say("inspect.rejectsEarlierRequest", ["from": message.from, "id": id])
+            return say("inspect.rejectsEarlierRequest", "from" => message.from, "id" => id)
         }
-        return say(message.reject ? "inspect.rejected" : "inspect.granted", ["from": message.from])
+        return say(message.reject ? "inspect.rejected" : "inspect.granted", "from" => message.from)
     }
 
     // MARK: The receiver's values
@@ -155,30 +156,30 @@ struct MessageInterpreter: Localizing {
         guard let receiver else { return nil }
         switch (field, message.kind.indexMeaning) {
         case (.term, _):
-            return receiver.term.map { say("inspect.ownTerm", ["id": id, "term": $0]) }
+            return receiver.term.map { say("inspect.ownTerm", "id" => id, "term" => $0) }
         case (.from, _) where message.kind == .vote && receiver.term == message.term:
             guard let vote = receiver.vote, vote != .none else { return nil }
-            return say("inspect.ownVote", ["id": id, "vote": vote])
+            return say("inspect.ownVote", "id" => id, "vote" => vote)
         case (.index, .last):
             guard let last = receiver.last else { return nil }
             return last == .zero
-                ? say("inspect.ownLogIsEmpty", ["id": id])
-                : say("inspect.ownLast", ["id": id, "place": l10n.entry(last)])
+                ? say("inspect.ownLogIsEmpty", "id" => id)
+                : say("inspect.ownLast", "id" => id, "place" => l10n.entry(last))
         case (.index, .previous) where message.index > 0: return ownEntry(at: message.index)
         case (.commit, _), (.snapshot, _):
-            return receiver.commit.map { say("inspect.ownCommit", ["id": id, "commit": $0]) }
+            return receiver.commit.map { say("inspect.ownCommit", "id" => id, "commit" => $0) }
         default: return nil
         }
     }
 
     private func ownEntry(at index: LogIndex) -> String? {
         guard let log = receiver?.log else { return nil }
-        if index > log.lastIndex { return say("inspect.noOwnEntry", ["id": id, "index": index]) }
+        if index > log.lastIndex { return say("inspect.noOwnEntry", "id" => id, "index" => index) }
         if let term = log.term(at: index), term > 0 {
-            return say("inspect.ownEntry", ["id": id, "index": index, "term": term])
+            return say("inspect.ownEntry", "id" => id, "index" => index, "term" => term)
         }
         return index <= log.base.index
-            ? say("inspect.ownEntryCompacted", ["id": id, "index": index]) : nil
+            ? say("inspect.ownEntryCompacted", "id" => id, "index" => index) : nil
     }
 }
 

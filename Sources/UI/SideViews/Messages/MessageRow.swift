@@ -1,3 +1,4 @@
+import Localization
 import Narrators
 import RaftSim
 import Scenes
@@ -109,12 +110,12 @@ struct MessageRow {
     private static func remark(_ flight: Flight, fate: LossReason?, _ l10n: Localizer) -> String {
         var parts: [String] = []
         if let original = flight.original {
-            parts.append(l10n.say("network.copyOf", ["original": original]))
+            parts.append(l10n.say("network.copyOf", "original" => original))
         }
         if flight.isDelayed { parts.append(l10n.say("network.delayed")) }
         if let fate {
             parts.append(
-                l10n.say("network.lost2", ["fate": MessageFormatter(l10n).shortLossReason(fate)]))
+                l10n.say("network.lost2", "fate" => MessageFormatter(l10n).shortLossReason(fate)))
         }
         return l10n.typeset(parts.joined(separator: ", "))
     }

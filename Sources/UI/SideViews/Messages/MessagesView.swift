@@ -1,3 +1,4 @@
+import Localization
 import Narrators
 import RaftSim
 import TerminalUI
@@ -136,13 +137,11 @@ package struct MessagesView: View {
         let network = context.world.network
         let totals = say(
             "network.sentDeliveredLost",
-            [
-                "sentCount": network.sentCount, "deliveredCount": network.deliveredCount,
-                "lostCount": network.lostCount,
-            ])
+            "sentCount" => network.sentCount, "deliveredCount" => network.deliveredCount,
+            "lostCount" => network.lostCount)
         buffer.write("  " + totals, .textDim, in: rect.row(rect.height - 1))
         guard rect.height > 1, !SideView.network.lacksData(in: context.world) else { return }
-        let groups = NetworkViewModel.groups(of: context.world.nodes.map(\.id), in: network)
+        let groups = NetworkViewModel.groups(of: context.world.nodes.map { $0.id }, in: network)
         let text = "  " + LinkFormatter(l10n).partitions(groups)
         buffer.write(text, groups.count > 1 ? .linkCut : .textDim, in: rect.row(0))
     }
@@ -155,7 +154,7 @@ package struct MessagesView: View {
             if let index = list.rowIndex(of: selected) { return "\(index + 1)/\(list.count)" }
         }
         let count = context.world.network.inFlightCount
-        return context.l10n.say("network.inFlight", ["inFlightCount": count])
+        return context.l10n.say("network.inFlight", "inFlightCount" => count)
     }
 }
 

@@ -1,3 +1,4 @@
+import Localization
 import Narrators
 import RaftSim
 import Scenes
@@ -38,7 +39,7 @@ struct WaitingRow: View, Localizing {
         let format = MessageFormatter(l10n)
         guard let gist else { return [format.name(flight), format.shortName(flight)] }
         return [format.name(flight), format.shortName(flight)].map {
-            say("waiting.says", ["name": $0, "gist": gist])
+            say("waiting.says", "name" => $0, "gist" => gist)
         } + [gist]
     }
 
@@ -57,7 +58,7 @@ struct WaitingRow: View, Localizing {
         case .appendResponse where message.saysOnlyTerm: return nil
         case .appendResponse:
             return message.reject
-                ? say("waiting.rejection") : say("message.append.yes", ["index": message.index])
+                ? say("waiting.rejection") : say("message.append.yes", "index" => message.index)
         case .snapshot, .proposal, .transferLeader, .readIndex, .readIndexResponse:
             return MessageFormatter(l10n).payload(flight)
         }
@@ -67,12 +68,12 @@ struct WaitingRow: View, Localizing {
     private var notes: [String] {
         let term: Term = flight.message.term
         let parts: [String] = [
-            term > 0 ? say("status.term", ["term": term]) : nil,
-            flight.original.map { say("network.copyOf", ["original": $0]) },
-        ].compactMap(\.self)
+            term > 0 ? say("status.term", "term" => term) : nil,
+            flight.original.map { say("network.copyOf", "original" => $0) },
+        ].compactMap { $0 }
         let short: [String] = [
             term > 0 ? "t\(term)" : nil, flight.original.map { _ in say("waiting.copy") },
-        ].compactMap(\.self)
+        ].compactMap { $0 }
         return [parts.joined(separator: ", "), short.joined(separator: " "), ""]
     }
 }

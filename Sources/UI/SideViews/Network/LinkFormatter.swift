@@ -1,3 +1,4 @@
+import Localization
 import Narrators
 import RaftSim
 
@@ -39,10 +40,10 @@ struct LinkFormatter: Localizing {
     func shortDuration(_ span: Duration) -> String {
         let tenths = (span.microseconds + 50) / 100
         if tenths < 100 {
-            return say("network.ms", ["tenths": tenths / 10, "tenths2": tenths % 10])
+            return say("network.ms", "tenths" => tenths / 10, "tenths2" => tenths % 10)
         }
         let millis = (span.microseconds + 500) / 1_000
-        if millis < 1_000 { return say("network.ms2", ["millis": millis]) }
+        if millis < 1_000 { return say("network.ms2", "millis" => millis) }
         let parts = (millis + 50) / 100
         return parts < 100 ? "\(parts / 10).\(parts % 10)s" : "\(parts / 10)s"
     }
@@ -74,15 +75,15 @@ struct LinkFormatter: Localizing {
             !options.ordered && options.latency.low < options.latency.high
             ? say("network.mayOvertake") : say("network.inOrder")
         return say(
-            "network.links", ["faults": effects(of: faults, omitsNone: true), "order": order])
+            "network.links", "faults" => effects(of: faults, omitsNone: true), "order" => order)
     }
 
     /// Describes how one link differs from the default.
     func faults(_ own: NetworkViewModel.OwnFaults) -> String {
         let direction: String =
             own.isBothWays
-            ? say("network.fromAndTo", ["from": own.from, "to": own.to])
-            : say("network.fromTo", ["from": own.from, "to": own.to])
+            ? say("network.fromAndTo", "from" => own.from, "to" => own.to)
+            : say("network.fromTo", "from" => own.from, "to" => own.to)
         return "\(direction): \(effects(of: own.faults, omitsNone: false))"
     }
 
@@ -92,7 +93,7 @@ struct LinkFormatter: Localizing {
         guard isWhole else {
             let high = shortDuration(range.high)
             return range.low < range.high
-                ? say("network.to", ["low": shortDuration(range.low), "high": high]) : high
+                ? say("network.to", "low" => shortDuration(range.low), "high" => high) : high
         }
         let high = "\(range.high.microseconds / 1_000)ms"
         return range.low < range.high ? "\(range.low.microseconds / 1_000)-\(high)" : high

@@ -1,3 +1,4 @@
+import Localization
 import Narrators
 import RaftSim
 import TerminalUI
@@ -153,7 +154,7 @@ struct NetworkSummary {
             LinkFormatter(l10n).partitions(viewModel.groups),
             viewModel.groups.count > 1 ? .linkCut : .linkUp)
         for cut in viewModel.oneWayCuts {
-            add(l10n.say("network.toIsCutNot", ["from": cut.from, "to": cut.to]), .linkCut)
+            add(l10n.say("network.toIsCutNot", "from" => cut.from, "to" => cut.to), .linkCut)
         }
         add(LinkFormatter(l10n).defaults(world.options), .text)
         for own in viewModel.ownFaults { add(LinkFormatter(l10n).faults(own), .messageDelayed) }
@@ -198,7 +199,7 @@ struct NetworkSummary {
 
 extension NetworkView: SidePane {
     var note: String {
-        say("network.inFlight", ["inFlightCount": context.world.network.inFlightCount])
+        say("network.inFlight", "inFlightCount" => context.world.network.inFlightCount)
     }
     var spoken: [String] { LinearNetworkPresenter(context).links() }
 }

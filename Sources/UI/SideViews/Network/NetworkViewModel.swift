@@ -36,7 +36,7 @@ struct NetworkViewModel {
 
     init(_ world: Simulation) {
         self.world = world
-        nodes = world.nodes.map(\.id)
+        nodes = world.nodes.map { $0.id }
         groups = NetworkViewModel.groups(of: nodes, in: world.network)
         var cuts: [(from: NodeID, to: NodeID)] = []
         var own: [OwnFaults] = []

@@ -1,3 +1,4 @@
+import Localization
 import Narrators
 import RaftSim
 
@@ -23,7 +24,7 @@ struct LoopFormatter: Localizing {
     /// The name of a phase of the ready loop.
     func name(_ phase: ReadyPhase) -> String { name(member: "\(phase)") }
 
-    func name(_ part: LoopPhase) -> String { name(member: "\(part)") }
+    func name(_ part: LoopPhase) -> String { name(member: part.name) }
 
     private func name(member: String) -> String {
         (usesLabNames ? Self.labNames[member] : nil) ?? say(.member(member, of: "loop.name"))
@@ -33,7 +34,7 @@ struct LoopFormatter: Localizing {
     func inbound(_ inbound: Inbound) -> String {
         switch inbound {
         case .message(let message):
-            say("loop.queue.message", ["kind": l10n.name(message.kind), "node": message.from])
+            say("loop.queue.message", "kind" => l10n.name(message.kind), "node" => message.from)
         case .request(let request): CommandFormatter(l10n).full(request.payload)
         }
     }
@@ -53,32 +54,32 @@ struct LoopFormatter: Localizing {
 
     /// A range of entries, as in `entry 7` or `entries 7-9`.
     func entries(_ range: ClosedRange<LogIndex>) -> String {
-        say("loop.entries", count: range.count, ["indexes": indexes(range)])
+        say("loop.entries", count: range.count, "indexes" => indexes(range))
     }
 
     /// The changes to the hard state: `term 3`, `vote n1`, `commit 6`.
     func changes(_ new: HardState?, from old: HardState) -> [String] {
         guard let new else { return [] }
         var parts: [String] = []
-        if new.term != old.term { parts.append(say("loop.term", ["term": new.term])) }
+        if new.term != old.term { parts.append(say("loop.term", "term" => new.term)) }
         if new.vote != old.vote, new.vote != .none {
-            parts.append(say("loop.vote", ["vote": new.vote]))
+            parts.append(say("loop.vote", "vote" => new.vote))
         }
-        if new.commit != old.commit { parts.append(say("loop.commit", ["commit": new.commit])) }
+        if new.commit != old.commit { parts.append(say("loop.commit", "commit" => new.commit)) }
         return parts
     }
 
     /// The messages of a Ready by kind and receivers: `AppendEntries to n2 n3, Vote to n1`.
     func messages(_ messages: [Envelope]) -> String {
-        messages.map(\.kind).uniqued().map { kind in
-            let receivers = NodeSet(messages.filter { $0.kind == kind }.map(\.to))
-            return say("loop.message", ["kind": l10n.name(kind), "nodes": l10n.list(receivers)])
+        messages.map { $0.kind }.uniqued().map { kind in
+            let receivers = NodeSet(messages.filter { $0.kind == kind }.map { $0.to })
+            return say("loop.message", "kind" => l10n.name(kind), "nodes" => l10n.list(receivers))
         }.joined(separator: ", ")
     }
 
     /// Messages with their number and their receivers, and then with their number alone.
     func forms(of messages: [Envelope]) -> [String] {
-        let groups = messages.map(\.kind).uniqued().map { kind in
+        let groups = messages.map { $0.kind }.uniqued().map { kind in
             messages.filter { $0.kind == kind }
         }
         let long = groups.map { "\($0.count) \(self.messages($0))" }
@@ -97,7 +98,7 @@ struct LoopFormatter: Localizing {
                 say("loop.nothing")
             }
         guard !write.answers.isEmpty else { return contents }
-        return say("loop.writeWithReplies", count: write.answers.count, ["contents": contents])
+        return say("loop.writeWithReplies", count: write.answers.count, "contents" => contents)
     }
 
     // MARK: Phases
@@ -105,17 +106,17 @@ struct LoopFormatter: Localizing {
     /// What a phase of the loop is for, in one sentence.
     func purpose(_ part: LoopPhase) -> String {
         usesLabNames
-            ? say(.member("\(part)", of: "loop.labPurpose"))
-            : say(.member("\(part)", of: "loop.purpose"))
+            ? say(.member(part.name, of: "loop.labPurpose"))
+            : say(.member(part.name, of: "loop.purpose"))
     }
 
     // MARK: The workers
 
     /// What the log compaction worker does; nil if it is idle.
     func task(_ worker: LogGCWorker) -> String? {
-        if let task = worker.current { return say("loop.task.deletes", ["through": task.through]) }
+        if let task = worker.current { return say("loop.task.deletes", "through" => task.through) }
         if let next = worker.waiting.first {
-            return say("loop.task.willDelete", ["through": next.through])
+            return say("loop.task.willDelete", "through" => next.through)
         }
         return nil
     }
@@ -125,10 +126,11 @@ struct LoopFormatter: Localizing {
         switch worker.current {
         case .generate(let state):
             return worker.tries == 0
-                ? say("loop.task.makes", ["position": state.position])
+                ? say("loop.task.makes", "position" => state.position)
                 : say(
-                    "loop.task.makesAgain", ["position": state.position, "tries": worker.tries + 1])
-        case .apply(let position): return say("loop.task.takesOver", ["position": position])
+                    "loop.task.makesAgain", "position" => state.position,
+                    "tries" => worker.tries + 1)
+        case .apply(let position): return say("loop.task.takesOver", "position" => position)
         case nil:
             if worker.isApplying { return say("loop.task.takesOverNext") }
             guard worker.isWanted else { return nil }

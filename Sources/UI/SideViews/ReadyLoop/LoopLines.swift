@@ -1,3 +1,4 @@
+import Localization
 import Narrators
 import RaftSim
 import TerminalUI
@@ -35,7 +36,7 @@ struct LoopLines: Localizing {
             line(queue, .queue), line(log, .stabled), line(proposals, .proposals),
         ]
         return ([unread] + named + [writes, regionWorker, deletionWorker, remark]).compactMap(
-            \.self)
+            { $0 })
     }
 
     private func line(_ line: Line?, _ part: PageFocus.Part) -> Line? {
@@ -48,7 +49,7 @@ struct LoopLines: Localizing {
     func mostImportant(_ count: Int) -> [Line] {
         var lines = all
         while lines.count > count {
-            let lowest = lines.map(\.importance).min()
+            let lowest = lines.map { $0.importance }.min()
             guard let index = lines.lastIndex(where: { $0.importance == lowest }) else { break }
             lines.remove(at: index)
         }
@@ -68,7 +69,7 @@ struct LoopLines: Localizing {
         guard queue.isEmpty else {
             let items = queue.prefix(Self.mostItems).map(format.inbound)
             let listed = l10n.shortenedLists(items, of: queue.count).map {
-                say("loop.queue.waits", count: queue.count, ["all": $0])
+                say("loop.queue.waits", count: queue.count, "all" => $0)
             }
             return Line(label: label, forms: listed, style: .messageDelayed, importance: .pending)
         }
@@ -97,12 +98,10 @@ struct LoopLines: Localizing {
         let stable: LogIndex = format.usesLabNames ? loop.peer.stabled : log.stable
         var text = forms(
             format.usesLabNames ? "loop.labIndexes" : "loop.indexes",
-            [
-                "applied": log.applied, "committed": log.committed, "stable": stable,
-                "last": log.entries.lastIndex,
-            ])
+            "applied" => log.applied, "committed" => log.committed, "stable" => stable,
+            "last" => log.entries.lastIndex)
         if format.usesLabNames, subjects.contains(.stabled) {
-            text = [say("loop.labStabled", ["stable": stable])]
+            text = [say("loop.labStabled", "stable" => stable)]
         }
         return Line(
             label: l10n.name(say("loop.log"), lab: "RaftLog"), forms: text, importance: .context)
@@ -116,10 +115,10 @@ struct LoopLines: Localizing {
                 label: label, forms: forms("loop.noProposals"), style: .textDim,
                 importance: .context)
         }
-        let positions = waiting.prefix(Self.mostItems).map(\.position)
-        let items = positions.map { say("loop.proposal", ["index": $0.index, "term": $0.term]) }
+        let positions = waiting.prefix(Self.mostItems).map { $0.position }
+        let items = positions.map { say("loop.proposal", "index" => $0.index, "term" => $0.term) }
         let listed = l10n.shortenedLists(items, of: waiting.count).map {
-            say("loop.waitingProposals", count: waiting.count, ["all": $0])
+            say("loop.waitingProposals", count: waiting.count, "all" => $0)
         }
         return Line(label: label, forms: listed, importance: .pending)
     }
@@ -138,7 +137,7 @@ struct LoopLines: Localizing {
         if let position = loop.peer.awaitedLoad {
             return Line(
                 label: format.name(LoopPhase.region),
-                forms: [say("loop.task.takesOver", ["position": position])],
+                forms: [say("loop.task.takesOver", "position" => position)],
                 importance: .backgroundWork)
         }
         let worker = loop.peer.regionWorker

@@ -1,9 +1,25 @@
+import Localization
 import Narrators
 import RaftSim
 
 /// A part of the ready loop, in the order in which they run; the workers come last.
 enum LoopPhase: CaseIterable, Comparable {
     case queue, step, ready, persist, send, apply, advance, logGC, region
+
+    /// The last part of its messages' keys.
+    var name: String {
+        switch self {
+        case .queue: "queue"
+        case .step: "step"
+        case .ready: "ready"
+        case .persist: "persist"
+        case .send: "send"
+        case .apply: "apply"
+        case .advance: "advance"
+        case .logGC: "logGC"
+        case .region: "region"
+        }
+    }
 
     /// The calls that handle a Ready.
     static let calls: [LoopPhase] = [.persist, .send, .apply, .advance]
@@ -111,9 +127,9 @@ package struct LoopViewModel: Localizing {
 
     /// What is being written: the full description first, then shorter forms.
     private var writes: [String] {
-        let snapshot = ready.snapshot.map { say("loop.snapshot", ["place": $0.position]) }
+        let snapshot = ready.snapshot.map { say("loop.snapshot", "place" => $0.position) }
         if phase == .install, let snapshot { return [snapshot] }
-        let parts = [snapshot, format.entries(ready.entries)].compactMap(\.self)
+        let parts = [snapshot, format.entries(ready.entries)].compactMap { $0 }
         let old = peer.disk.raft.durable.local.hardState
         let changes = format.changes(ready.hardState, from: old)
         let all: String = l10n.typeset((parts + changes).joined(separator: ", "))
@@ -133,25 +149,25 @@ extension LoopViewModel {
             return l10n.forms("loop.beside", count: asyncWriteCount)
         case .idle: return l10n.forms("loop.doing.rests")
         case .install:
-            return l10n.forms("loop.doing.installs", ["snapshot": writes.first ?? ""])
-        case .persist: return writes.map { say("loop.doing.writes", ["parts": $0]) }
+            return l10n.forms("loop.doing.installs", "snapshot" => writes.first ?? "")
+        case .persist: return writes.map { say("loop.doing.writes", "parts" => $0) }
         case .send:
             let messages = format.messages(ready.messages.map { ($0.kind, $0.to) })
             return l10n.forms(
-                "loop.doing.sends", count: ready.messages.count, ["messages": messages])
+                "loop.doing.sends", count: ready.messages.count, "messages" => messages)
         case .apply:
             let entries = ready.committed.map { [format.entries($0)] } ?? nothing
-            return entries.map { say("loop.doing.applies", ["entries": $0]) }
+            return entries.map { say("loop.doing.applies", "entries" => $0) }
         case .advance: return l10n.forms("loop.doing.tells")
         }
     }
 
     /// Why the loop is blocked; nil if it is not.
     package var blocker: [String]? {
-        if node.isFrozen { return l10n.forms("loop.frozen", ["node": node.id]) }
+        if node.isFrozen { return l10n.forms("loop.frozen", "node" => node.id) }
         if node.holdsReady { return l10n.forms("loop.besideFull") }
         guard node.isStalled else { return nil }
-        return l10n.forms("loop.diskFull", ["phase": format.name(phase)])
+        return l10n.forms("loop.diskFull", "phase" => format.name(phase))
     }
 
     /// What waits, and for what.
@@ -182,10 +198,10 @@ extension LoopViewModel {
 
     private var waitingForDisk: [String] {
         if sendsBeforeSync { return l10n.forms("loop.leftBeforeDisk") }
-        let next = ready.committed.map { say("loop.thenApply", ["indexes": format.indexes($0)]) }
+        let next = ready.committed.map { say("loop.thenApply", "indexes" => format.indexes($0)) }
         return ready.messages.isEmpty
-            ? l10n.forms("loop.waitsForDisk.nobody", ["next": next ?? ""])
+            ? l10n.forms("loop.waitsForDisk.nobody", "next" => next ?? "")
             : l10n.forms(
-                "loop.waitsForDisk.messages", count: ready.messages.count, ["next": next ?? ""])
+                "loop.waitsForDisk.messages", count: ready.messages.count, "next" => next ?? "")
     }
 }

@@ -40,7 +40,8 @@ struct ReadyDiagram: View {
             .render(in: rect.prefix(columns: boxWidth).prefix(rows: boxHeight), on: &buffer)
         let calls = ready.calls
         let unconsumed = softState.map { [$0] } ?? []
-        render(unconsumed + calls.flatMap(\.fields), in: inside.dropFirst(columns: 1), on: &buffer)
+        render(
+            unconsumed + calls.flatMap { $0.fields }, in: inside.dropFirst(columns: 1), on: &buffer)
 
         guard !isStacked else {
             return renderStackedCalls(in: rect.dropFirst(rows: boxHeight), on: &buffer)
@@ -124,7 +125,7 @@ struct ReadyCallList: View {
             let fields = call.fields.filter { !$0.isEmpty }
             let long = fields.map { "\($0.name): \($0.forms.first ?? "")" }
             let short = fields.map { "\($0.name): \($0.forms.last ?? "")" }
-            let bare = fields.compactMap(\.forms.last)
+            let bare = fields.compactMap { $0.forms.last }
             let forms = [long, short, bare].map { $0.joined(separator: "; ") }
             buffer.write(fitting: forms, .text, in: pen.take(pen.remaining))
         }

@@ -1,3 +1,4 @@
+import Localization
 import Narrators
 import RaftSim
 import TerminalUI
@@ -95,7 +96,7 @@ struct ReadyViewModel: Localizing {
         case .install where loop.peer.installsWithData:
             forms(format.usesLabNames ? "loop.labAwaitsLoad" : "loop.awaitsLoad")
         case .install: forms(format.usesLabNames ? "loop.labInstalls" : "loop.installs")
-        case .persist: forms("loop.into", ["database": Database.raft.name(l10n)])
+        case .persist: forms("loop.into", "database" => Database.raft.name(l10n))
         case .idle, .send, .apply, .advance: []
         }
     }
@@ -144,7 +145,7 @@ struct ReadyViewModel: Localizing {
     private var snapshot: Field {
         let name = l10n.name(say("loop.snapshotField"), lab: "Snapshot")
         guard let position = ready.snapshot?.position else { return empty(name) }
-        return Field(name: name, forms: forms("loop.snapshotThrough", ["index": position.index]))
+        return Field(name: name, forms: forms("loop.snapshotThrough", "index" => position.index))
     }
 
     private var messages: Field {
@@ -197,7 +198,7 @@ struct ReadyViewModel: Localizing {
         let commands = CommandFormatter(l10n)
         let described = entries.map { entry in
             let command = commands.shortPut(entry.payload) ?? commands.full(entry.displayPayload)
-            return say("loop.entry", ["index": entry.index, "command": command])
+            return say("loop.entry", "index" => entry.index, "command" => command)
         }
         return [described.joined(separator: ", ")] + indexes
     }

@@ -1,3 +1,4 @@
+import Localization
 import Narrators
 import RaftSim
 import TerminalUI
@@ -19,7 +20,8 @@ struct ClientsView: View {
             // Only the label of a request that still waits lacks the command.
             let ending: String =
                 label.hasPrefix(format.command) ? label : "\(format.command): \(label)"
-            return say("clients.direct", ["request": $0.number, "node": $0.node, "ending": ending])
+            return say(
+                "clients.direct", "request" => $0.number, "node" => $0.node, "ending" => ending)
         }
     }
 
@@ -99,19 +101,17 @@ struct ClientViewModel {
                 client.attempts > 1
                 ? l10n.forms(
                     "clients.waitsAgain",
-                    [
-                        "node": node, "span": span, "request": request, "command": command,
-                        "attempt": client.attempts,
-                    ])
+                    "node" => node, "span" => span, "request" => request, "command" => command,
+                    "attempt" => client.attempts)
                 : l10n.forms(
                     "clients.waits",
-                    ["node": node, "span": span, "request": request, "command": command])
+                    "node" => node, "span" => span, "request" => request, "command" => command)
             style = client.attempts > 1 ? .messageDelayed : .text
         case .backingOff(let until):
             let span = l10n.milliseconds(until.elapsed(since: world.now))
             let reason = client.lastRefusal.map { ": \(CommandFormatter(l10n).answer($0))" } ?? ""
             forms = l10n.forms(
-                "clients.asksAgain", ["node": client.target, "span": span, "reason": reason])
+                "clients.asksAgain", "node" => client.target, "span" => span, "reason" => reason)
             style = .messageDelayed
         }
     }

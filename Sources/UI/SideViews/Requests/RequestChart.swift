@@ -1,3 +1,4 @@
+import Localization
 import Narrators
 import RaftSim
 
@@ -22,7 +23,7 @@ struct RequestChart: Localizing {
             record.isOpen
             ? request.obstacle != nil || record.proposedAt == nil : record.answer == .connectionLost
         return StageChart(
-            title: say("chart.request", ["title": request.title]), subtitle: request.route,
+            title: say("chart.request", "title" => request.title), subtitle: request.route,
             stages: stages, status: request.statusSentence, needsStatus: isStopped || isUnusual)
     }
 
@@ -60,22 +61,22 @@ struct RequestChart: Localizing {
             let nodes = world.acknowledgers(of: entry.index, at: leader),
             case let missing = world.quorum(of: leader).missing(from: nodes), missing > 0
         else { return [] }
-        return forms("chart.counted", ["nodes": l10n.list(nodes), "missing": missing])
+        return forms("chart.counted", "nodes" => l10n.list(nodes), "missing" => missing)
     }
 
     private func result(of kind: StageKind, at node: NodeID) -> [String] {
         switch kind {
         case .propose:
-            return request.entry.map { forms("chart.appended", ["index": $0.position.index]) } ?? []
+            return request.entry.map { forms("chart.appended", "index" => $0.position.index) } ?? []
         case .persist: return forms("chart.persisted")
         case .replicate:
             let others: NodeSet = request.holders.subtracting([node])
             return others.isEmpty || request.hasResult
                 ? forms("request.detail.sent")
-                : forms("request.detail.copied", ["others": l10n.list(others)])
+                : forms("request.detail.copied", "others" => l10n.list(others))
         case .apply:
             if let earlier = request.earlier {
-                return forms("request.detail.repeated", ["place": earlier])
+                return forms("request.detail.repeated", "place" => earlier)
             }
             // Another node may have skipped it as a duplicate, or have it from a snapshot.
             guard request.entry?.appliedAt != nil else { return [] }

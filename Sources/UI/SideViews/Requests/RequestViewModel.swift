@@ -1,3 +1,4 @@
+import Localization
 import Narrators
 import RaftSim
 
@@ -23,12 +24,13 @@ package struct RequestViewModel: Localizing {
     var route: String {
         var sender = record.client?.description ?? say("request.you")
         if let client = record.client, let serial = stamp?.serial {
-            sender = say("request.detail.numbered", ["client": client, "serial": serial])
+            sender = say("request.detail.numbered", "client" => client, "serial" => serial)
         }
         guard let position = entry?.position else {
-            return say("request.way", ["from": sender, "to": record.node])
+            return say("request.way", "from" => sender, "to" => record.node)
         }
-        return say("request.wayWithEntry", ["from": sender, "to": record.node, "entry": position])
+        return say(
+            "request.wayWithEntry", "from" => sender, "to" => record.node, "entry" => position)
     }
 
     /// The nodes whose disks hold the request's entry now, in the log or in a snapshot.
@@ -76,19 +78,19 @@ package struct RequestViewModel: Localizing {
         guard let end = record.answeredAt else {
             return obstacle ?? world.node(record.node)?.simulatedPeer.map(nextStep) ?? l10n.unknown
         }
-        return [ending(at: end), unreportedFate].compactMap(\.self).joined(separator: " ")
+        return [ending(at: end), unreportedFate].compactMap { $0 }.joined(separator: " ")
     }
 
     private func ending(at end: VirtualTime) -> String {
         let node = record.node
-        if record.answer == .connectionLost { return say("request.outcomeUnknown", ["node": node]) }
+        if record.answer == .connectionLost { return say("request.outcomeUnknown", "node" => node) }
         let span = l10n.milliseconds(end - record.sentAt)
         guard let earlier else {
-            return say("request.isAnswered", ["span": span, "answer": outcome])
+            return say("request.isAnswered", "span" => span, "answer" => outcome)
         }
         return say(
             "request.isRepeated",
-            ["span": span, "answer": outcome, "place": l10n.entry(earlier), "node": node])
+            "span" => span, "answer" => outcome, "place" => l10n.entry(earlier), "node" => node)
     }
 
     /// What has become of the entry; nil if the answer says that already.
@@ -109,7 +111,7 @@ package struct RequestViewModel: Localizing {
     var obstacle: String? {
         let node = record.node
         guard let server = world.node(node), server.isUp else {
-            return say("request.nodeIsDown", ["node": node])
+            return say("request.nodeIsDown", "node" => node)
         }
         if let entry = record.position {
             switch world.fate(of: entry) {
@@ -119,12 +121,12 @@ package struct RequestViewModel: Localizing {
                 return CommitExplainer(l10n).line(.committed(entry, unaware: node))
             case .undecided where world.leadership(of: node)?.term != entry.term:
                 // Counting its copies would suggest that a majority of them commits it.
-                return say("request.termIsOver", ["node": node, "term": entry.term])
+                return say("request.termIsOver", "node" => node, "term" => entry.term)
             case .committed, .undecided, .unknown: break
             }
         }
-        if server.isFrozen { return say("request.nodeIsFrozen", ["node": node]) }
-        if server.lacksRoom { return say("request.diskIsFull", ["node": node]) }
+        if server.isFrozen { return say("request.nodeIsFrozen", "node" => node) }
+        if server.lacksRoom { return say("request.diskIsFull", "node" => node) }
         return nil
     }
 
@@ -133,21 +135,21 @@ package struct RequestViewModel: Localizing {
         let node = record.node
         if record.appliedAt != nil { return say("request.answerOnItsWay") }
         if record.committedAt != nil {
-            return say(isDurable ? "request.applies" : "request.appliesInMemory", ["node": node])
+            return say(isDurable ? "request.applies" : "request.appliesInMemory", "node" => node)
         }
         if record.entrySentAt != nil { return missing }
-        if record.persistedAt != nil { return say("request.goesOut", ["node": node]) }
+        if record.persistedAt != nil { return say("request.goesOut", "node" => node) }
         if record.proposedAt != nil {
             return say(
                 world.options.writes == 1 ? "request.writes" : "request.writesBeside",
-                ["node": node])
+                "node" => node)
         }
-        guard record.arrivedAt != nil else { return say("request.onItsWay", ["node": node]) }
+        guard record.arrivedAt != nil else { return say("request.onItsWay", "node" => node) }
         let count = peer.queue.count
         guard let phase = activity(peer.phase) else {
-            return say("request.queued", count: count, ["node": node])
+            return say("request.queued", count: count, "node" => node)
         }
-        return say("request.queuedBehind", count: count, ["node": node, "phase": phase])
+        return say("request.queuedBehind", count: count, "node" => node, "phase" => phase)
     }
 
     /// Which nodes have the entry, and which can still complete the quorum.
@@ -156,13 +158,13 @@ package struct RequestViewModel: Localizing {
         let held = holders.intersection(voters)
         let short = quorum.missing(from: held)
         guard short > 0 else {
-            return say("request.enough", ["held": l10n.list(held), "node": record.node])
+            return say("request.enough", "held" => l10n.list(held), "node" => record.node)
         }
         let rest = l10n.list(voters.subtracting(held))
         guard !held.isEmpty else {
-            return say("request.missingAll", ["short": short, "rest": rest])
+            return say("request.missingAll", "short" => short, "rest" => rest)
         }
-        return say("request.missing", ["list": l10n.list(held), "short": short, "rest": rest])
+        return say("request.missing", "list" => l10n.list(held), "short" => short, "rest" => rest)
     }
 
     /// What a node's ready loop is doing; nil when it is idle, sending or advancing.

@@ -1,3 +1,4 @@
+import Localization
 import Narrators
 import RaftSim
 
@@ -16,7 +17,7 @@ struct CompactionChart: Localizing {
             return stage(step, from: start)
         }
         return StageChart(
-            title: say("chart.compaction", ["index": compaction.index]),
+            title: say("chart.compaction", "index" => compaction.index),
             subtitle: StageFormatter(l10n).reason(compaction.cause) ?? "", stages: stages)
     }
 
@@ -26,18 +27,18 @@ struct CompactionChart: Localizing {
             steps.append(
                 (
                     .proposeCompaction, compaction.startedAt,
-                    forms("chart.appended", ["index": entry.index])
+                    forms("chart.appended", "index" => entry.index)
                 ))
             steps.append((.commit, compaction.committedAt, forms("chart.likeAnyEntry")))
         }
         steps.append(
             (
                 .truncate, compaction.truncatedAt,
-                forms("chart.truncated", ["index": compaction.index])
+                forms("chart.truncated", "index" => compaction.index)
             ))
         // A deletion may have to wait for the sync of another write, and a crash can lose it.
         let deletedAt: VirtualTime? = awaitsDeletion ? nil : compaction.deletedAt
-        steps.append((.delete, deletedAt, forms("chart.deleted", ["index": compaction.index])))
+        steps.append((.delete, deletedAt, forms("chart.deleted", "index" => compaction.index)))
         return steps
     }
 
@@ -71,6 +72,6 @@ struct CompactionChart: Localizing {
         return StageChart.Stage(
             kind: step.kind, node: node, progress: isUp ? .here : .blocked,
             span: StageChart.span(start, world.now),
-            details: isUp ? [] : forms("snapshot.reason.down", ["node": node]))
+            details: isUp ? [] : forms("snapshot.reason.down", "node" => node))
     }
 }

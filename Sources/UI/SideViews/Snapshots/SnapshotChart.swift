@@ -1,3 +1,4 @@
+import Localization
 import Narrators
 import RaftSim
 
@@ -16,11 +17,9 @@ struct SnapshotChart: Localizing {
         return StageChart(
             title: say(
                 "chart.snapshot",
-                [
-                    "name": format.name.capitalizedFirst, "sender": attempt.sender,
-                    "receiver": attempt.receiver,
-                ]),
-            subtitle: attempt.neededIndex.map { say("chart.wasCompacted", ["index": $0]) } ?? "",
+                "name" => format.name.capitalizedFirst, "sender" => attempt.sender,
+                "receiver" => attempt.receiver),
+            subtitle: attempt.neededIndex.map { say("chart.wasCompacted", "index" => $0) } ?? "",
             stages: stages(format), status: obstacle ?? format.restart, needsStatus: obstacle != nil
         )
     }
@@ -35,12 +34,12 @@ struct SnapshotChart: Localizing {
         var generate = stage(
             .generate, from: .wanted, isDone: attempt.stage >= .generated, times.generationStarted,
             times.generated)
-        generate.details = contents.map { say("chart.copied", ["data": $0]) }
+        generate.details = contents.map { say("chart.copied", "data" => $0) }
         var send = stage(
             .send, from: .generated, isDone: isAllSent, times.firstSent, times.lastSent)
         send.details =
             attempt.chunkCount.map {
-                forms("chart.sentChunks", count: $0, ["sent": sent])
+                forms("chart.sentChunks", count: $0, "sent" => sent)
             } ?? []
         if send.progress == .here, !attempt.isSent { send.details = forms("chart.notStarted") }
         let arrival: VirtualTime? =
@@ -68,7 +67,7 @@ struct SnapshotChart: Localizing {
             .load, from: loadsFirst ? .received : .installed, isDone: attempt.hasReplacedData,
             loadsFirst ? times.received : times.installed, times.loaded)
         if attempt.hasReplacedData {
-            load.details = contents.map { say("chart.loaded", ["data": $0]) }
+            load.details = contents.map { say("chart.loaded", "data" => $0) }
         }
         var stages: [StageChart.Stage] = loadsFirst ? [load, install] : [install, load]
         if attempt.failure?.isIgnored == true {

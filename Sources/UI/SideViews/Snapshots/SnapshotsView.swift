@@ -1,3 +1,4 @@
+import Localization
 import Narrators
 import RaftSim
 import TerminalUI
@@ -49,7 +50,7 @@ struct SnapshotsView: View {
     func render(in rect: Rect, on buffer: inout ScreenBuffer) {
         let (charts, tasks) = (charts, tasks)
         guard !charts.isEmpty || !tasks.isEmpty else {
-            let hint: String = say("chart.noSnapshot", ["key": l10n.key(.proposeTen)])
+            let hint: String = say("chart.noSnapshot", "key" => l10n.key(.proposeTen))
             return ParagraphView(hint, .textDim).render(in: rect, on: &buffer)
         }
         // A page is about the current stage of the newest chart.
@@ -58,7 +59,7 @@ struct SnapshotsView: View {
             .prefix(isPage || !context.chrome.hasRemarks && !context.isZoomed ? 1 : charts.count)
         // The charts that are under way share the rows.
         let share: Int = max(
-            Self.minChartRows, rect.height / max(1, shown.count(where: \.isUnderWay)))
+            Self.minChartRows, rect.height / max(1, shown.count { $0.isUnderWay }))
         var rest: Rect = rect
         for chart in shown where rest.height >= min(rect.height, Self.minChartRows) {
             let view = StageChartView(chart: chart, l10n: l10n, marksCurrentStage: isPage)
@@ -80,7 +81,7 @@ extension SnapshotsView: SidePane {
     }
 
     var spoken: [String] {
-        let isIdle: Bool = context.world.snapshotAttempts.allSatisfy(\.attempt.isOver)
+        let isIdle: Bool = context.world.snapshotAttempts.allSatisfy { $0.attempt.isOver }
         let idle: String = LinearFormatter(context.l10n).line(
             .now, context.l10n.say("linear.noSnapshotIsUnder"))
         return (isIdle ? [idle] : []) + charts.flatMap { $0.spoken(context.l10n) } + tasks

@@ -1,3 +1,4 @@
+import Localization
 import Narrators
 import RaftSim
 
@@ -41,9 +42,9 @@ struct StageChart {
             let (stage, node) = ($0.kind.name(l10n), $0.node)
             let state: String =
                 switch $0.progress {
-                case .passed: l10n.say("chart.spokenDone", ["stage": stage, "node": node])
-                case .blocked: l10n.say("chart.spokenBlocked", ["stage": stage, "node": node])
-                default: l10n.say("chart.spokenOpen", ["stage": stage, "node": node])
+                case .passed: l10n.say("chart.spokenDone", "stage" => stage, "node" => node)
+                case .blocked: l10n.say("chart.spokenBlocked", "stage" => stage, "node" => node)
+                default: l10n.say("chart.spokenOpen", "stage" => stage, "node" => node)
                 }
             return format.punctuated(([state] + $0.details.prefix(1)).joined(separator: ": "))
         }

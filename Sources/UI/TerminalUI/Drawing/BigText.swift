@@ -37,7 +37,7 @@ package struct BigText: Hashable, Sendable {
     /// A sentence in capitals; words with digits, such as n3 or x=1, stay as they are.
     package static func capitals(_ sentence: String) -> String {
         sentence.split(separator: " ", omittingEmptySubsequences: false).map { word in
-            word.contains(where: \.isNumber) ? String(word) : word.uppercased()
+            word.contains { $0.isNumber } ? String(word) : word.uppercased()
         }.joined(separator: " ")
     }
 

@@ -69,11 +69,11 @@ extension ScreenBuffer {
 /// A bar that is filled by a fraction of its width.
 package struct ProgressBar: View, Hashable, Sendable {
     /// The filled fraction of the bar is `part` divided by `of`.
-    package var part: Int
-    package var of: Int
+    package var part: Int64
+    package var of: Int64
     package var style: StyleRole
 
-    package init(part: Int, of whole: Int, style: StyleRole) {
+    package init(part: Int64, of whole: Int64, style: StyleRole) {
         self.part = part
         of = whole
         self.style = style
@@ -83,7 +83,8 @@ package struct ProgressBar: View, Hashable, Sendable {
     private func filledCells(of width: Int) -> Int {
         guard part > 0, of > 0 else { return 0 }
         guard part < of else { return width }
-        return of.dividingFullWidth(part.multipliedFullWidth(by: width)).quotient
+        let product = part.multipliedFullWidth(by: Int64(width))
+        return Int(clamping: of.dividingFullWidth(product).quotient)
     }
 
     package func render(in rect: Rect, on buffer: inout ScreenBuffer) {

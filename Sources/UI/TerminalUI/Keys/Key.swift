@@ -85,7 +85,7 @@ extension Key {
 
 /// What the mouse did, and where.
 package struct MouseEvent: Hashable, Sendable {
-    package enum Kind: Hashable, Sendable { case click, rightClick, wheelUp, wheelDown }
+    package enum Kind: String, Sendable { case click, rightClick, wheelUp, wheelDown }
 
     package var kind: Kind
     package var point: Point

@@ -103,8 +103,8 @@ struct ThemeReader {
         let ink = palette.color("ink", depth: .trueColor)
         let (dark, light) = (Color.rgb(0, 0, 0), Color.rgb(255, 255, 255))
         return Theme.Paper(
-            text: text.flatMap(\.trueColor) ?? (kind == .light ? dark : light),
-            background: background.flatMap(\.trueColor) ?? ink.flatMap(\.trueColor)
+            text: text.flatMap { $0.trueColor } ?? (kind == .light ? dark : light),
+            background: background.flatMap { $0.trueColor } ?? ink.flatMap { $0.trueColor }
                 ?? (kind == .light ? light : dark))
     }
 
@@ -148,7 +148,7 @@ extension ThemeReader {
             return readScopes(entry.value, path: path, prefix: name + ".")
         }
         guard let role = StyleRole(name: name) else {
-            return report(path, unknown: name, among: StyleRole.allCases.map(\.name))
+            return report(path, unknown: name, among: StyleRole.allCases.map { $0.name })
         }
         var spec = spec(entry.value, path: path)
         if role == .background, let color = entry.value.text {
@@ -209,7 +209,7 @@ extension ThemeReader {
                 } else if let role = StyleRole(name: entry.key) {
                     monoModifiers[Int(role.rawValue)] = found
                 } else {
-                    report(path, unknown: entry.key, among: StyleRole.allCases.map(\.name))
+                    report(path, unknown: entry.key, among: StyleRole.allCases.map { $0.name })
                 }
             }
         }
@@ -222,7 +222,7 @@ extension ThemeReader {
                 result.insert(found.modifier)
             } else {
                 let nearest = SpellingSuggester.nearest(
-                    to: name, among: Modifiers.named.map(\.name))
+                    to: name, among: Modifiers.named.map { $0.name })
                 problems.report(.unknownModifier(name, nearest: nearest), at: path)
             }
         }
@@ -246,7 +246,7 @@ extension ThemeReader {
     ) -> Choice? {
         guard let text else { return nil }
         if let choice = Choice(rawValue: text) { return choice }
-        let words = Choice.allCases.map(\.rawValue)
+        let words = Choice.allCases.map { $0.rawValue }
         let nearest = SpellingSuggester.nearest(to: text, among: words)
         problems.report(.unknownWord(text, among: words, nearest: nearest), at: path)
         return nil

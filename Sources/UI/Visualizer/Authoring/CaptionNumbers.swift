@@ -96,7 +96,7 @@ struct CaptionNumbers {
 }
 
 extension Simulation {
-    var highestIndex: LogIndex { states.compactMap(\.lastIndex).max() ?? 0 }
+    var highestIndex: LogIndex { states.compactMap { $0.lastIndex }.max() ?? 0 }
 
     /// For each node, its commit, applied, last and compacted index, and the leader's matchIndex
     /// and nextIndex for it.

@@ -1,4 +1,5 @@
 import Debugger
+import Localization
 import Narrators
 import RaftSim
 import Scenes
@@ -55,13 +56,13 @@ struct CaptionReview {
     ) -> Bool {
         let l10n: Localizer = model.l10n
         let missing: String? = replay.missedEvents[caption.order].map {
-            l10n.say("revision.missing", ["event": EventNarrator(l10n).sentence($0)])
+            l10n.say("revision.missing", "event" => EventNarrator(l10n).sentence($0))
         }
         if let change = story.sentence ?? missing {
-            let captions: [Narrated] = model.runner.narrationHere.filter(\.narration.isCaption)
+            let captions: [Narrated] = model.runner.narrationHere.filter { $0.narration.isCaption }
             let number: Int = captions.prefix { $0.order != caption.order }.count + 1
             firstChange =
-                firstChange ?? l10n.say("revision.changes", ["number": number, "change": change])
+                firstChange ?? l10n.say("revision.changes", "number" => number, "change" => change)
             changedStories.insert(caption.order)
             return true
         }

@@ -6,7 +6,7 @@ extension History {
     /// nil if it continues.
     /// - Parameter items: the narration on the path to the tip, in order.
     package func endBeforeLookingAhead(of items: [Narrated]) -> ExactPlace? {
-        guard let caption = items.last(where: \.narration.isCaption) else { return nil }
+        guard let caption = items.last(where: { $0.narration.isCaption }) else { return nil }
         let hasLaterLine: Bool = items.contains {
             $0.narration.isPresented && caption.exactPlace.isBefore($0.exactPlace)
         }

@@ -1,4 +1,5 @@
 import Debugger
+import Localization
 import Narrators
 import RaftSim
 
@@ -27,7 +28,7 @@ extension Model {
         }
         if let node = narration.focus?.absentNode(among: world.nodes.count) {
             return showNotice(
-                l10n.say("disabled.thereIsNo", ["node": node]), of: text, isError: true)
+                l10n.say("disabled.thereIsNo", "node" => node), of: text, isError: true)
         }
         if case .unsay(let quoted) = narration, line.moment == nil, !runner.isLastRemovablePending {
             return unsay(quoted)
@@ -67,7 +68,7 @@ extension Model {
             var notice: String = l10n.say("whatIf.moved")
             if let name = heading?.narration.removableText, heading != mark(before: old.exactPlace)
             {
-                notice = l10n.say("whatIf.movedUnder", ["heading": name])
+                notice = l10n.say("whatIf.movedUnder", "heading" => name)
             }
             showNotice(notice, of: "\(old.narration)")
         } catch {
@@ -117,7 +118,7 @@ extension Model {
     /// Without a text, that is the selected caption, the one last turned to, the one at this
     /// moment, or the newest. Stepping back from a caption shows an earlier one, which isn't meant.
     private func captionToMove(containing text: String) throws(Notice) -> Narrated {
-        let all: [Narrated] = runner.narrationHere.filter(\.narration.isCaption)
+        let all: [Narrated] = runner.narrationHere.filter { $0.narration.isCaption }
         guard !text.isEmpty else {
             let shown: Narrated? = entryToEdit?.narrated
             let meansShown: Bool =
@@ -132,7 +133,7 @@ extension Model {
             $0.narration.removableText?.lowercased().containsSubstring(text.lowercased()) == true
         }
         guard found.count == 1 else {
-            throw .error(l10n.say("whatIf.moveNeedsOne", ["count": found.count, "text": text]))
+            throw .error(l10n.say("whatIf.moveNeedsOne", "count" => found.count, "text" => text))
         }
         return found[0]
     }
@@ -159,7 +160,7 @@ extension Model {
         showError(
             l10n.say(
                 "notice.notSaidHere",
-                ["kind": item.narration.name, "step": item.step, "line": line]))
+                "kind" => item.narration.name, "step" => item.step, "line" => line))
     }
 
     /// Removes a line and puts it in the command history, to be edited and added at its old step.
@@ -170,7 +171,7 @@ extension Model {
             item.place.moves == history.moves && item.later == history.exactPlace.later
         let line = SessionLine(repeating: item.saying(item.narration), on: history.branch)
         input.commandHistory.append(isHere ? item.narration.description : line.description)
-        let result = l10n.say("notice.takenBack", ["prompt": l10n.key(.command)])
+        let result = l10n.say("notice.takenBack", "prompt" => l10n.key(.command))
         showNotice(result, of: "\(item.narration)")
     }
 

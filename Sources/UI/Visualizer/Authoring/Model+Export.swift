@@ -3,7 +3,7 @@
 extension Model {
     /// - Returns: false without arguments.
     mutating func requestExport(_ arguments: String) -> Bool {
-        guard !arguments.allSatisfy(\.isWhitespace) else { return false }
+        guard !arguments.allSatisfy({ $0.isWhitespace }) else { return false }
         pause()
         if !preferences.host.hasFiles {
             showError(l10n.say("host.noExport"))

@@ -8,7 +8,7 @@ extension Session {
     /// answer tells what comes next, so a question also needs the same on all later pages.
     /// - Parameter original: the script as it was written, with the same lines.
     package mutating func labelCaptions(writtenFor original: Session, limits: HistoryLimits) {
-        guard plan != original.plan, lines.contains(where: \.isCaption) else { return }
+        guard plan != original.plan, lines.contains(where: { $0.isCaption }) else { return }
         let written = OutlinedPages(of: original, limits: limits)
         let present = OutlinedPages(of: self, limits: limits)
         var unchanged: Set<Int> = []
@@ -43,13 +43,13 @@ private struct OutlinedPages {
         var model = Model(showing: runner, size: Arrangement.rows.smallest, glyphs: .unicode)
         // A rule set may have other names for the same messages.
         model.l10n.wording = .paper
-        let items: [Narrated] = walkthrough.presentedItems.filter(\.narration.isPresented)
+        let items: [Narrated] = walkthrough.presentedItems.filter { $0.narration.isPresented }
         for page in ScriptPage.pages(of: items, end: history.exactTip) {
             model.go(to: page)
             model.show(page.view)
             pages.append(
                 Page(
-                    lines: page.captions.map(\.line), hasQuestion: page.question != nil,
+                    lines: page.captions.map { $0.line }, hasQuestion: page.question != nil,
                     outline: PageOutline(of: model)))
         }
     }

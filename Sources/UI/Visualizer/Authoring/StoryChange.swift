@@ -1,3 +1,4 @@
+import Localization
 import Narrators
 import RaftSim
 
@@ -13,17 +14,17 @@ struct StoryChange: Localizing {
     var sentence: String? {
         let oldLeaders = old.leaders
         let newLeaders = new.leaders
-        if let gone = oldLeaders.first(where: { !newLeaders.map(\.id).contains($0.id) }) {
-            return say("revision.noLongerLeads", ["node": gone.id, "term": gone.term ?? 0])
+        if let gone = oldLeaders.first(where: { !newLeaders.map { $0.id }.contains($0.id) }) {
+            return say("revision.noLongerLeads", "node" => gone.id, "term" => gone.term ?? 0)
         }
-        if let other = newLeaders.first(where: { !oldLeaders.map(\.id).contains($0.id) }) {
-            return say("revision.nowLeads", ["node": other.id, "term": other.term ?? 0])
+        if let other = newLeaders.first(where: { !oldLeaders.map { $0.id }.contains($0.id) }) {
+            return say("revision.nowLeads", "node" => other.id, "term" => other.term ?? 0)
         }
         if let node = old.runningNodes.subtracting(new.runningNodes).first {
-            return say("revision.noLongerRuns", ["node": node])
+            return say("revision.noLongerRuns", "node" => node)
         }
         if let node = new.runningNodes.subtracting(old.runningNodes).first {
-            return say("revision.nowRuns", ["node": node])
+            return say("revision.nowRuns", "node" => node)
         }
         if old.runningNodes.contains(where: { old.reachable(from: $0) != new.reachable(from: $0) })
         {

@@ -61,7 +61,7 @@ struct Student {
         let typed: Options = Options.ofTerminalSession.ofNewCluster(under: plan.options.rules)
         let differing = OptionRow.table.filter { $0.text(in: typed) != $0.text(in: plan.options) }
         // The student's settings may choose other rules.
-        plan.namedDefaults = Set(differing.map(\.name) + ["rules"])
+        plan.namedDefaults = Set(differing.map { $0.name } + ["rules"])
         let line = ":cluster \(plan.written)"
         model = pressing([.line(line)])
         return line
@@ -82,9 +82,9 @@ struct Student {
             walker.model = walker.pressing([step])
             guard isThere(walker.model) else { continue }
             self = walker
-            let way: String = model.l10n.say("handout.steps", count: count, ["key": step.markup])
+            let way: String = model.l10n.say("handout.steps", count: count, "key" => step.markup)
             return toAct
-                ? model.l10n.say("handout.until", ["way": way, "headline": headline]) : way
+                ? model.l10n.say("handout.until", "way" => way, "headline" => headline) : way
         }
         let jump = Press.line(":t \(time - .start)")
         // A time alone would take all steps of that instant.
@@ -140,18 +140,20 @@ struct Student {
 
     /// The keys that select the nodes which a line names.
     private func digits(in line: Substring) -> [Character] {
-        line.split(separator: " ").filter { $0.count == 2 && $0.first == "n" }.compactMap(\.last)
+        line.split(separator: " ").filter { $0.count == 2 && $0.first == "n" }.compactMap {
+            $0.last
+        }
     }
 
     private func key(of action: Action) -> Character { model.l10n.key(action).first ?? " " }
 
     private func pressing(_ presses: [Press]) -> Model {
         var trial: Model = model
-        for key in presses.flatMap(\.keys) { trial.handle(key) }
+        for key in presses.flatMap({ $0.keys }) { trial.handle(key) }
         return trial
     }
 
     private static func markup(_ presses: [Press]) -> String {
-        presses.map(\.markup).joined(separator: " ")
+        presses.map { $0.markup }.joined(separator: " ")
     }
 }

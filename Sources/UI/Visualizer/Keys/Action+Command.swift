@@ -83,7 +83,9 @@ extension Simulation {
     func hasNode(_ number: Int) -> Bool { (1...nodes.count).contains(number) }
 
     /// The node that a word such as `n3` names.
-    func nodeID(named word: String) -> NodeID? { nodes.map(\.id).first { $0.description == word } }
+    func nodeID(named word: String) -> NodeID? {
+        nodes.map { $0.id }.first { $0.description == word }
+    }
 
     /// Whether all links to and from a node are cut.
     func isIsolated(_ node: NodeID) -> Bool {

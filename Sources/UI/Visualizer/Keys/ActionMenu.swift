@@ -1,3 +1,4 @@
+import Localization
 import Narrators
 import RaftSim
 import TerminalUI
@@ -75,7 +76,7 @@ struct ActionMenu: View, ModelLocalizing {
     func render(in rect: Rect, on buffer: inout ScreenBuffer) {
         let (items, grid, glyphs) = (model.menu, grid(in: rect), buffer.glyphs)
         let target = model.messageInFocus.map { "m\($0)" } ?? "\(model.target)"
-        let title = say("screen.whatCanBeDone", ["target": target])
+        let title = say("screen.whatCanBeDone", "target" => target)
         _ = buffer.drawPopup(title, note: say("screen.enterDoesItEsc"), in: grid.box)
         // The widest keys in each column, by the column's left edge.
         let keyWidths = Dictionary(
@@ -91,13 +92,13 @@ struct ActionMenu: View, ModelLocalizing {
             line.append(item.title, item.disabledReason == nil ? .menu : .textDim)
             // Choosing the item gives the reason too, so one that doesn't fit is left out.
             let reason: String = item.disabledReason.map { "  (\($0))" } ?? ""
-            let whole: String = line.spans.map(\.text).joined() + reason
+            let whole: String = line.spans.map { $0.text }.joined() + reason
             if TextMetrics.width(whole, glyphs: glyphs) <= row.width {
                 line.append(reason, .textDim)
             }
             if index == selected {
                 buffer.fill(row, style: .cursor, modifiers: .solid)
-                line = StyledLine(line.spans.map(\.text).joined(), .cursor, .solid)
+                line = StyledLine(line.spans.map { $0.text }.joined(), .cursor, .solid)
             }
             line.render(in: row, on: &buffer)
         }

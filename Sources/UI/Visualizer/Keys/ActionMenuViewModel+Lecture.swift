@@ -1,3 +1,4 @@
+import Localization
 import Narrators
 import RaftSim
 
@@ -6,9 +7,9 @@ extension ActionMenuViewModel {
     static let lectureKeys = "rswoRLS"
 
     /// Bytes per second: slow enough for a class to watch a snapshot's chunks arrive one by one.
-    private static let slowBandwidth = 60_000
+    private static let slowBandwidth: ByteCount = 60_000
     /// The same for small chunks.
-    private static let slowestBandwidth = 10_000
+    private static let slowestBandwidth: ByteCount = 10_000
 
     /// A read, a slow link, a wiped disk.
     func lectureItems(_ node: NodeID, _ down: String?) -> [MenuItem] {
@@ -21,12 +22,12 @@ extension ActionMenuViewModel {
         }
         let title = say(
             world.options.reads == .lease ? "screen.readWithLease" : "screen.readAt",
-            ["node": node, "key": newestKey])
-        let speed = say(isSlow ? "screen.fastLink" : "screen.slowLink", ["node": node])
+            "node" => node, "key" => newestKey)
+        let speed = say(isSlow ? "screen.fastLink" : "screen.slowLink", "node" => node)
         return [
             item("r", title, .command(read(at: node)), down),
             item("s", speed, .commands(limitLinks(to: node, isSlow ? 0 : Self.slowBandwidth))),
-            item("w", say("screen.emptyDisk", ["node": node]), .commands(wiping)),
+            item("w", say("screen.emptyDisk", "node" => node), .commands(wiping)),
         ]
     }
 
@@ -38,9 +39,9 @@ extension ActionMenuViewModel {
             let removal = Command.change(.node(leader), ConfigurationChange([.removal(leader)]))
             let commands = [.set([OptionSetting(named: "stepdown", .flag(true))]), removal]
             items.append(
-                item("o", say("screen.removeLeader", ["node": leader]), .commands(commands)))
+                item("o", say("screen.removeLeader", "node" => leader), .commands(commands)))
         }
-        let title = say("screen.readIsolated", ["node": leader, "key": newestKey])
+        let title = say("screen.readIsolated", "node" => leader, "key" => newestKey)
         // At one instant, the headline would report the isolation instead of the read.
         let commands = [.isolate(.node(leader)), .run(.milliseconds(1)), read(at: leader)]
         items.append(item("R", title, .commands(commands)))
@@ -52,7 +53,7 @@ extension ActionMenuViewModel {
     private func leaseItem(_ leader: NodeID) -> MenuItem {
         let frozen = world.nodes.first { $0.isFrozen && NodeState($0).role == .leader }?.id
         if let frozen, world.options.reads == .lease {
-            let title = say("screen.readOnLease", ["node": frozen, "key": newestKey])
+            let title = say("screen.readOnLease", "node" => frozen, "key" => newestKey)
             return item("L", title, .commands([.thaw(.node(frozen)), read(at: frozen)]))
         }
         let lease = Command.set([
@@ -64,8 +65,8 @@ extension ActionMenuViewModel {
         let state = world.state(of: leader)
         let canRead = state.commit.flatMap(state.term(at:)) == state.term
         return item(
-            "L", say("screen.freezeOnLease", ["node": leader]), .commands(commands),
-            canRead ? nil : say("screen.noLeaseYet", ["propose": l10n.key(.propose)]))
+            "L", say("screen.freezeOnLease", "node" => leader), .commands(commands),
+            canRead ? nil : say("screen.noLeaseYet", "propose" => l10n.key(.propose)))
     }
 
     /// Compacts the entries that a node lacks, and brings it back over slow links.
@@ -74,7 +75,7 @@ extension ActionMenuViewModel {
         // larger ones would let the follower time out.
         let chunk: Int = model.batchValueSize
         let isSmall: Bool = chunk < Options.ofTerminalSession.chunk
-        var commands = [Command.set([OptionSetting(named: "chunk", .size(chunk))])]
+        var commands = [Command.set([OptionSetting(named: "chunk", .size(ByteCount(chunk)))])]
         commands += limitLinks(to: node, isSmall ? Self.slowestBandwidth : Self.slowBandwidth)
         // Every log is compacted, because the returning node may cause an election.
         for id in others(than: node) where world.nodes[id.arrayIndex].isRunning {
@@ -93,12 +94,12 @@ extension ActionMenuViewModel {
             (world.state(of: node).lastIndex ?? 0) < (world.state(of: leader).applied ?? 0) - 1
         let keys = (l10n.key(.fault), l10n.key(.proposeTen))
         return item(
-            "S", say("screen.slowSnapshot", ["node": node]), .commands(commands),
-            isBehind ? nil : say("screen.notBehind", ["crash": keys.0, "propose": keys.1]))
+            "S", say("screen.slowSnapshot", "node" => node), .commands(commands),
+            isBehind ? nil : say("screen.notBehind", "crash" => keys.0, "propose" => keys.1))
     }
 
     /// Limits the links from all nodes: after the next election, another node is the sender.
-    private func limitLinks(to node: NodeID, _ bandwidth: Int) -> [Command] {
+    private func limitLinks(to node: NodeID, _ bandwidth: ByteCount) -> [Command] {
         var faults = LinkFaults()
         faults.bandwidth = bandwidth
         return others(than: node).map {
@@ -107,7 +108,7 @@ extension ActionMenuViewModel {
     }
 
     private func others(than node: NodeID) -> [NodeID] {
-        world.nodes.map(\.id).filter { $0 != node }
+        world.nodes.map { $0.id }.filter { $0 != node }
     }
 
     private func read(at node: NodeID) -> Command { .read(.node(node), Array(newestKey.utf8)) }

@@ -1,3 +1,4 @@
+import Localization
 import Narrators
 import RaftSim
 
@@ -31,7 +32,7 @@ struct ActionMenuViewModel: ModelLocalizing {
 
     var items: [MenuItem] {
         let listed: [MenuItem] = listedItems
-        let taken: [Character] = listed.map(\.key) + MenuOverlay.ownKeys
+        let taken: [Character] = listed.map { $0.key } + MenuOverlay.ownKeys
         return listed.map { item in
             guard let action = action(of: item),
                 let name = model.preferences.keyMap.bindings(to: action).first?.name,
@@ -87,14 +88,15 @@ struct ActionMenuViewModel: ModelLocalizing {
 
     /// Cuts or restores each direction of a node's links, as far as there are keys.
     private func linkItems(of node: NodeID) -> [MenuItem] {
-        let directions: [(NodeID, NodeID)] = world.nodes.map(\.id).filter { $0 != node }.flatMap {
+        let directions: [(NodeID, NodeID)] = world.nodes.map { $0.id }.filter { $0 != node }.flatMap
+        {
             [(node, $0), ($0, node)]
         }
         let items: [MenuItem] = zip(Self.linkKeys, directions).map { key, ends in
             let link = LinkReference(from: .node(ends.0), to: .node(ends.1), isOneWay: true)
             let isCut: Bool = world.network[ends.0, ends.1].isCut
             let title: String = say(
-                isCut ? "screen.restoreLink" : "screen.cutLink", ["from": ends.0, "to": ends.1])
+                isCut ? "screen.restoreLink" : "screen.cutLink", "from" => ends.0, "to" => ends.1)
             return item(key, title, .command(isCut ? .heal(link) : .cut(link)))
         }
         guard items.count < directions.count else { return items }
@@ -104,64 +106,64 @@ struct ActionMenuViewModel: ModelLocalizing {
     private func items(forMessage number: Int) -> [MenuItem] {
         let isHeld = world.network.flight(number)?.isHeld == true
         let name = "m\(number)"
-        let title: String = say("screen.drop", ["message": name])
+        let title: String = say("screen.drop", "message" => name)
         // In the ballot grid, x keeps crashing the node.
         let drop: MenuItem =
             model.isAmongMessages
             ? item("x", title, .action(.fault))
             : item("-", title, .command(.message(number, .drop)))
-        let hold = say(isHeld ? "screen.letGoOn" : "screen.holdBack", ["message": name])
+        let hold = say(isHeld ? "screen.letGoOn" : "screen.holdBack", "message" => name)
         return [
             drop,
-            item("D", say("screen.deliverNow", ["message": name]), .action(.deliver)),
-            item("+", say("screen.double", ["message": name]), .action(.duplicate)),
+            item("D", say("screen.deliverNow", "message" => name), .action(.deliver)),
+            item("+", say("screen.double", "message" => name), .action(.duplicate)),
             item("h", hold, .command(.message(number, isHeld ? .release : .hold))),
             item(
-                "d", say("screen.delayBy", ["message": name]),
+                "d", say("screen.delayBy", "message" => name),
                 .draft("delay \(name) ", suggestion: "50ms")),
         ]
     }
 
     private func items(forNode node: NodeID) -> [MenuItem] {
-        let down = world.node(node)?.isUp == true ? nil : say("screen.isDown", ["node": node])
+        let down = world.node(node)?.isUp == true ? nil : say("screen.isDown", "node" => node)
         let applied = world.node(node).flatMap { NodeState($0).applied } ?? 0
         let stopped = model.restartTarget ?? node
-        let up = world.node(stopped)?.isUp == false ? nil : say("disabled.isUp", ["node": stopped])
+        let up = world.node(stopped)?.isUp == false ? nil : say("disabled.isUp", "node" => stopped)
         let noLeader = world.leader == nil ? say("disabled.nobodyLeads") : nil
         let first = [
             item(
-                "1", say("screen.crash", ["node": node]), .command(.crash(.node(node), keep: 0)),
+                "1", say("screen.crash", "node" => node), .command(.crash(.node(node), keep: 0)),
                 down),
             item(
-                "2", say("screen.restart", ["node": stopped]), .command(.restart(.node(stopped))),
+                "2", say("screen.restart", "node" => stopped), .command(.restart(.node(stopped))),
                 up),
-            item("3", say("screen.electionTimeoutOfNow", ["node": node]), .action(.campaign)),
+            item("3", say("screen.electionTimeoutOfNow", "node" => node), .action(.campaign)),
             item(
-                "4", say("screen.proposeACommandAt", ["node": node]),
+                "4", say("screen.proposeACommandAt", "node" => node),
                 .draft("propose \(node) ", suggestion: model.nextProposal),
                 Command.propose(.node(node), .raw([])).disabledReason(in: world, l10n)),
             item(
-                "5", say("screen.handOverTo", ["node": node]),
+                "5", say("screen.handOverTo", "node" => node),
                 .command(.transfer(.leader, to: .node(node))), noLeader),
         ]
         let isolation = say(
             world.isIsolated(node) ? "screen.joinToEverybodyAgain" : "screen.cutOffFromEverybody",
-            ["node": node])
+            "node" => node)
         let faults = [
             item("8", isolation, .action(.isolate)),
-            item("9", say("screen.freezeAliveDoingNothing", ["node": node]), .action(.freeze)),
+            item("9", say("screen.freezeAliveDoingNothing", "node" => node), .action(.freeze)),
         ]
         let rest = [
-            item("F", say("screen.thaw", ["node": node]), .action(.thaw)),
+            item("F", say("screen.thaw", "node" => node), .action(.thaw)),
             item(
-                "n", say("screen.takeASnapshotOn", ["node": node]),
+                "n", say("screen.takeASnapshotOn", "node" => node),
                 .command(.snapshot(.node(node))), down),
             item(
-                "c", say("screen.truncateTheLogOf", ["node": node]),
+                "c", say("screen.truncateTheLogOf", "node" => node),
                 .draft("compact \(node) ", suggestion: "\(applied)"), down),
-            item("b", say("screen.breakARuleOn", ["node": node]), .draft("break \(node) "), down),
-            item("l", say("screen.faultsOfALink", ["node": node]), .draft("link \(node) ")),
-            item("J", say("screen.addNode", ["node": world.nextNode ?? node]), .action(.addNode)),
+            item("b", say("screen.breakARuleOn", "node" => node), .draft("break \(node) "), down),
+            item("l", say("screen.faultsOfALink", "node" => node), .draft("link \(node) ")),
+            item("J", say("screen.addNode", "node" => world.nextNode ?? node), .action(.addNode)),
         ]
         let whatIfs: [MenuItem] = [
             item("=", say("whatIf.menu"), .action(.whatIf)),
@@ -217,13 +219,13 @@ struct ActionMenuViewModel: ModelLocalizing {
             items.append(item(key, title, .command(command), noLeader))
         }
         if !members.voters.contains(node) {
-            add("v", say("screen.makeVoter", ["node": node]), .voter(node))
+            add("v", say("screen.makeVoter", "node" => node), .voter(node))
         }
         if !members.learners.contains(node) {
-            add("6", say("screen.makeLearner", ["node": node]), .learner(node))
+            add("6", say("screen.makeLearner", "node" => node), .learner(node))
         }
         if members.members.contains(node) {
-            add("7", say("screen.removeMember", ["node": node]), .removal(node))
+            add("7", say("screen.removeMember", "node" => node), .removal(node))
         }
         return items
     }

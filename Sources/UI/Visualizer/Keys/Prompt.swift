@@ -141,7 +141,7 @@ package struct Prompt: Mode, Hashable, Sendable {
         case .command: completeCommand(model.preferences.themes)
         case .edit(let entry) where entry?.narrated == nil:
             completeCommand(model.preferences.themes)
-        case .goToMark: completeMark(among: model.marksHere.map(\.name))
+        case .goToMark: completeMark(among: model.marksHere.map { $0.name })
         case .edit, .search, .propose, .node, .partition, .mark, .rename, .filter: break
         }
     }
@@ -169,7 +169,9 @@ package struct Prompt: Mode, Hashable, Sendable {
     /// Inserts pasted text. A trailing line break is dropped, so that the user can review the text
     /// before pressing enter. Only the command prompt keeps several lines.
     mutating func handle(paste text: String, in model: Model) -> [Effect]? {
-        if case .partition = kind { return text.filter(\.isNumber).map { .resend(.character($0)) } }
+        if case .partition = kind {
+            return text.filter { $0.isNumber }.map { .resend(.character($0)) }
+        }
         removeSuggestion()
         let last = text.lastIndex { !$0.isNewline && $0 != " " }
         let trimmed = last.map { String(text[...$0]) } ?? ""
@@ -223,7 +225,7 @@ extension [String] {
     /// The longest prefix of all the strings; nil if there are none.
     fileprivate var commonPrefix: String? {
         first.map { first in
-            dropFirst().reduce(first) { String(zip($0, $1).prefix { $0 == $1 }.map(\.0)) }
+            dropFirst().reduce(first) { String(zip($0, $1).prefix { $0 == $1 }.map { $0.0 }) }
         }
     }
 }

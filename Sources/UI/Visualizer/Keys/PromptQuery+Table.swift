@@ -8,7 +8,7 @@ extension PromptQuery {
 
     // MARK: Navigation and the screen
 
-    private static let ruleSetNames = RuleSet.allCases.map(\.rawValue)
+    private static let ruleSetNames = RuleSet.allCases.map { $0.rawValue }
 
     private static let screenRows = [
         PromptQuery(
@@ -61,7 +61,7 @@ extension PromptQuery {
         ) { model, arguments in
             // A pasted table may have tabs and line breaks, but no space between words.
             let logs = String(arguments.line.after(words: 1))
-            guard !logs.allSatisfy(\.isWhitespace) else { return false }
+            guard !logs.allSatisfy({ $0.isWhitespace }) else { return false }
             let refusal: String? =
                 model.world.isObserved
                 ? model.l10n.say("logs.notSimulated")
@@ -70,7 +70,7 @@ extension PromptQuery {
             return true
         },
         PromptQuery(
-            "shortest [BUG]", example: "shortest figure-8", offers: Bug.allCases.map(\.name)
+            "shortest [BUG]", example: "shortest figure-8", offers: Bug.allCases.map { $0.name }
         ) {
             $0.runShortest($1.words)
         },
@@ -91,11 +91,11 @@ extension PromptQuery {
         PromptQuery(
             "layout auto | rows | panes | one | hall | 80x24 | 120x40 | 200x60",
             example: "layout hall",
-            offers: ["auto"] + Arrangement.allCases.map(\.rawValue)
+            offers: ["auto"] + Arrangement.allCases.map { $0.rawValue }
         ) { $0.layOut($1.words) },
         PromptQuery(
             "filter [NODE]… [\(HistoryFilter.Kind.usage)]… [WORDS]", example: "filter n3 votes",
-            offers: HistoryFilter.Kind.allCases.map(\.rawValue)
+            offers: HistoryFilter.Kind.allCases.map { $0.rawValue }
         ) { $0.filter($1.words) }
         .namingNodes(),
         PromptQuery(

@@ -95,7 +95,8 @@ struct PromptQuery: Sendable {
             isWhy
             ? WhyQuestion.completions(after: words.dropFirst().dropLast().map(String.init))
             : words.count < 2
-                ? screenQueries.map(\.name) : screenQuery(named: String(words[0]))?.keywords ?? []
+                ? screenQueries.map { $0.name }
+                : screenQuery(named: String(words[0]))?.keywords ?? []
         return candidates.filter { $0.hasPrefix(last) && $0 != last }
     }
 }

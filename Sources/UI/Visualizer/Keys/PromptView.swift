@@ -1,3 +1,4 @@
+import Localization
 import Narrators
 import RaftSim
 import TerminalUI
@@ -40,7 +41,7 @@ struct PromptView: View, ModelLocalizing {
     private var advice: [String] {
         switch prompt.kind {
         case _ where !prompt.suggestion.isEmpty: l10n.forms("typing.suggestion")
-        case .propose(let node): l10n.forms("typing.propose", ["node": node])
+        case .propose(let node): l10n.forms("typing.propose", "node" => node)
         case .node(let action)
         where [.propose, .proposeTen].contains(action) && model.world.leader == nil:
             l10n.forms("typing.nodeOrWait")
@@ -59,20 +60,18 @@ struct PromptView: View, ModelLocalizing {
         case .mark: " \(say("status.nameOfThisMoment")) "
         case .filter: " \(say("status.showOnlyNodesVotes")) "
         case .goToMark: " \(say("status.toTheMark")) "
-        case .rename(let name): " " + say("status.newNameOf", ["name": name]) + " "
+        case .rename(let name): " " + say("status.newNameOf", "name" => name) + " "
         case .propose(let node) where model.world.isIsolated(node):
-            " \(say("status.proposeCutOff", ["node": node])) "
-        case .propose(let node): " \(say("status.propose", ["node": node])) "
+            " \(say("status.proposeCutOff", "node" => node)) "
+        case .propose(let node): " \(say("status.propose", "node" => node)) "
         case .node(let action):
             " "
                 + say(
                     "status.atWhichNode",
-                    [
-                        "action": ActionFormatter(l10n).hint(action),
-                        "count": min(9, model.world.nodes.count),
-                    ]) + " "
+                    "action" => ActionFormatter(l10n).hint(action),
+                    "count" => min(9, model.world.nodes.count)) + " "
         case .partition(let side):
-            " " + say("status.oneSideDigitsMark", ["side": l10n.list(side)]) + " "
+            " " + say("status.oneSideDigitsMark", "side" => l10n.list(side)) + " "
         }
     }
 }

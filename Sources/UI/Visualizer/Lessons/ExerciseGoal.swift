@@ -1,4 +1,5 @@
 import Debugger
+import Localization
 import Narrators
 import RaftSim
 
@@ -26,10 +27,10 @@ struct ExerciseGoal: Sendable {
     func announcement(of outcome: Goal.Outcome, _ l10n: Localizer) -> String? {
         switch outcome.objection {
         case .late: nil
-        case .foul(let foul): l10n.say("exercise.rejected", ["reason": l10n.reason(foul)])
+        case .foul(let foul): l10n.say("exercise.rejected", "reason" => l10n.reason(foul))
         case nil where task == nil:
-            l10n.say("exercise.reached", ["goal": condition, "cost": outcome.cost(l10n)])
-        case nil: l10n.say("exercise.done", ["cost": outcome.cost(l10n)])
+            l10n.say("exercise.reached", "goal" => condition, "cost" => outcome.cost(l10n))
+        case nil: l10n.say("exercise.done", "cost" => outcome.cost(l10n))
         }
     }
 
@@ -96,7 +97,7 @@ extension Goal.Outcome {
     func cost(_ l10n: Localizer) -> String {
         let steps = l10n.say("exercise.steps", count: steps)
         let inputs = l10n.say("exercise.inputs", count: inputs)
-        return l10n.say("exercise.cost", ["steps": steps, "inputs": inputs])
+        return l10n.say("exercise.cost", "steps" => steps, "inputs" => inputs)
     }
 }
 
@@ -111,7 +112,7 @@ extension Narrated {
     /// A goal in its author's words: the caption that opens the chapter `task`, if that chapter
     /// begins after the previous goal.
     package func task(among lines: [Narrated]) -> String? {
-        let earlier: [Narration] = lines.filter { $0.order < order }.map(\.narration)
+        let earlier: [Narration] = lines.filter { $0.order < order }.map { $0.narration }
         let own = earlier[(earlier.lastIndex { $0.isGoal } ?? 0)...]
         for case .say(let text) in own.drop(while: { $0 != .mark("task") }) { return text }
         return nil

@@ -1,3 +1,5 @@
+import Localization
+import Narrators
 import RaftSim
 import TerminalUI
 
@@ -36,7 +38,7 @@ struct GoalView: View, ModelLocalizing {
         guard let task = goal.task else {
             line.append(goal.text + (outcome.map { ", \($0)" } ?? ""))
             if let forbidden {
-                line.append("  " + say("caption.forbidden", ["commands": forbidden]), .textDim)
+                line.append("  " + say("caption.forbidden", "commands" => forbidden), .textDim)
             }
             return line.render(in: rect, on: &buffer)
         }
@@ -49,20 +51,20 @@ struct GoalView: View, ModelLocalizing {
     }
 
     private func limits(of goal: ExerciseGoal) -> String {
-        let time: String? = goal.within.map { say("caption.within", ["time": $0]) }
-        let banned: String? = forbidden.map { say("caption.notAllowed", ["commands": $0]) }
-        let parts: [String] = [time, banned].compactMap(\.self)
+        let time: String? = goal.within.map { say("caption.within", "time" => $0) }
+        let banned: String? = forbidden.map { say("caption.notAllowed", "commands" => $0) }
+        let parts: [String] = [time, banned].compactMap { $0 }
         return l10n.typeset(parts.joined(separator: "; "))
     }
 
     private func status(of goal: ExerciseGoal, _ glyphs: Glyphs) -> StyledLine {
         let (text, style): (String, StyleRole) =
             if goal.result(in: model.history) != nil {
-                (say("caption.reached", ["check": glyphs.check]), .invariantOK)
+                (say("caption.reached", "check" => glyphs.check), .invariantOK)
             } else if goal.foul(in: model.history) != nil {
-                (say("caption.rejected", ["cross": glyphs.cross]), .invariantBroken)
+                (say("caption.rejected", "cross" => glyphs.cross), .invariantBroken)
             } else if goal.isLate(in: model.history) {
-                (say("caption.tooLate", ["cross": glyphs.cross]), .invariantBroken)
+                (say("caption.tooLate", "cross" => glyphs.cross), .invariantBroken)
             } else {
                 (say("caption.goal"), .eventMark)
             }

@@ -80,7 +80,7 @@ package struct LessonGroup: Sendable {
 struct LessonCatalog: Sendable {
     var groups: [LessonGroup] = []
 
-    var lessons: [Lesson] { groups.flatMap(\.lessons) }
+    var lessons: [Lesson] { groups.flatMap { $0.lessons } }
 
     /// The index in `lessons` at which each group starts.
     var starts: [Int] {
@@ -88,7 +88,7 @@ struct LessonCatalog: Sendable {
     }
 
     func named(_ name: String) -> Lesson? {
-        groups.lazy.flatMap(\.lessons).first { $0.name == name }
+        groups.lazy.flatMap { $0.lessons }.first { $0.name == name }
     }
 
     /// What the list offers for a search line, which may be empty.

@@ -36,7 +36,7 @@ struct LessonListRows {
     }
 
     private mutating func addRow(_ section: Section) {
-        let texts: [String] = [section.group.summary] + section.group.lessons.map(\.title)
+        let texts: [String] = [section.group.summary] + section.group.lessons.map { $0.title }
         guard texts.reduce(0, { $0 + TextMetrics.width($1) + Self.gap }) <= columns else {
             return addShelf(section, isOpen: true)
         }
@@ -60,7 +60,7 @@ struct LessonListRows {
             for course in courses { addCourses([course]) }
             return
         }
-        for row in 0..<(cells.map(\.count).max() ?? 0) {
+        for row in 0..<(cells.map { $0.count }.max() ?? 0) {
             var line = StyledLine()
             for (course, texts) in zip(courses, cells) {
                 let text: String = row < texts.count ? texts[row] : ""

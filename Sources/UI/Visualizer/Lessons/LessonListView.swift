@@ -1,3 +1,5 @@
+import Localization
+import Narrators
 import RaftSim
 import TerminalUI
 
@@ -15,10 +17,10 @@ struct LessonListView: View, ModelLocalizing {
         let frame = PageFrame(
             title: say("lessons.title"),
             note: filter.isEmpty
-                ? say("lessons.keys", ["lesson": name])
-                : say("help.page.opens", ["filter": filter, "lesson": name]),
+                ? say("lessons.keys", "lesson" => name)
+                : say("help.page.opens", "filter" => filter, "lesson" => name),
             maxColumns: 110, rows: rect.height - 2,
-            noteBeforeCursor: filter.isEmpty ? "" : say("help.page.searching", ["filter": filter]))
+            noteBeforeCursor: filter.isEmpty ? "" : say("help.page.searching", "filter" => filter))
         let rows = LessonListRows(
             catalog, selected: selected, isSearch: !filter.isEmpty,
             columns: frame.columns(in: rect),

@@ -1,4 +1,5 @@
 import Debugger
+import Localization
 import Narrators
 import RaftSim
 import Scenes
@@ -123,7 +124,7 @@ package struct LessonState: Sendable {
     /// The next lesson in the same group.
     var nextLesson: Lesson? {
         guard let lessons = group?.lessons else { return nil }
-        return lessons.drop { $0.name != lessonName }.dropFirst().first(where: \.isListed)
+        return lessons.drop { $0.name != lessonName }.dropFirst().first(where: { $0.isListed })
     }
 
     /// Whether the lesson is finished: all its goals are reached or, if it has none, it is over.
@@ -140,15 +141,15 @@ package struct LessonState: Sendable {
     func lessonEndCaptions(_ l10n: Localizer) -> [CaptionView.Piece] {
         let end =
             goals.isEmpty
-            ? l10n.say("lessonEnd.over", ["point": lesson?.point ?? ""])
+            ? l10n.say("lessonEnd.over", "point" => lesson?.point ?? "")
             : l10n.say("lessonEnd.solved")
         let list = l10n.key(.lessons)
         let hint =
             nextLesson.map { next in
                 l10n.say(
                     "lessonEnd.next",
-                    ["key": l10n.key(.nextStop), "name": next.title, "list": list])
-            } ?? l10n.say("lessonEnd.last", ["group": group?.summary ?? "", "list": list])
+                    "key" => l10n.key(.nextStop), "name" => next.title, "list" => list)
+            } ?? l10n.say("lessonEnd.last", "group" => group?.summary ?? "", "list" => list)
         return [CaptionView.Piece(.narration, end), CaptionView.Piece(.aside, hint)]
     }
 }

@@ -1,4 +1,5 @@
 import Debugger
+import Localization
 import Narrators
 import RaftSim
 import TerminalUI
@@ -49,7 +50,8 @@ extension Model {
     /// Opened as a lesson, the tour returns to the user's cluster afterward. From the first screen,
     /// there is nothing to return to, so the user keeps the tour's cluster.
     mutating func openTour() {
-        guard !isOpening, let lesson = lessonState.catalog.lessons.first(where: \.isTour) else {
+        guard !isOpening, let lesson = lessonState.catalog.lessons.first(where: { $0.isTour })
+        else {
             return startTour()
         }
         open(lesson)
@@ -168,14 +170,14 @@ extension Model {
         case .strayed where tour.isLeft:
             let page: Int = tour.stepIndex + 1
             return TourText(
-                instruction: l10n.say("tour.goOn", ["key": key(.nextStop), "page": page]))
+                instruction: l10n.say("tour.goOn", "key" => key(.nextStop), "page" => page))
         case .waiting where playback.isPlaying:
             return TourText(note: note, instruction: l10n.say("tour.plays"))
         case .waiting where tour.step.actions.contains(.tick):
-            let keys: String = l10n.say("tour.ticks", ["tick": key(.tick), "play": play])
+            let keys: String = l10n.say("tour.ticks", "tick" => key(.tick), "play" => play)
             return TourText(note: note, instruction: keys)
         case .waiting where !tour.step.commands.isEmpty:
-            return TourText(note: note, instruction: l10n.say("tour.needsPlay", ["play": play]))
+            return TourText(note: note, instruction: l10n.say("tour.needsPlay", "play" => play))
         case .asked, .waiting, .done, .strayed: break
         }
         if tour.isAtEnd {

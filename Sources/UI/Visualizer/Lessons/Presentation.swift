@@ -1,3 +1,4 @@
+import Localization
 import Narrators
 import RaftSim
 import Scenes
@@ -269,7 +270,7 @@ struct Presentation: Sendable {
     /// The captions for the cursor's place, or a hint if the cursor has left the script.
     func captions(at here: Place, arrow: Character, _ l10n: Localizer) -> [CaptionView.Piece] {
         guard isOnScript(here) else {
-            let hint = l10n.say("caption.beside", ["key": l10n.key(.nextStop)])
+            let hint = l10n.say("caption.beside", "key" => l10n.key(.nextStop))
             return [CaptionView.Piece(.aside, hint)]
         }
         let current = script.captions(upTo: presentedCount, from: firstItem).map {
@@ -284,7 +285,7 @@ struct Presentation: Sendable {
         if isPlaying, !earlier.isEmpty { return earlier.map { CaptionView.Piece(.aside, $0) } }
         // Between two pages, the usual headline says more about a step than a chapter's name.
         if here != place, !isPlaying, !script.isExercise { return [] }
-        let hint = l10n.say("caption.goesOn", ["key": l10n.key(.nextStop)])
+        let hint = l10n.say("caption.goesOn", "key" => l10n.key(.nextStop))
         return [CaptionView.Piece(.title, script.scene(at: presentedCount) ?? script.title ?? hint)]
     }
 

@@ -1,3 +1,4 @@
+import Localization
 import Narrators
 import RaftSim
 import Scenes
@@ -31,9 +32,9 @@ struct PresentedScript: Sendable {
             ?? ExactPlace(Place(branch: 0, moves: 0))
         start = items.first?.exactPlace ?? ExactPlace(Place(branch: end.place.branch, moves: 0))
         stops = ScriptPage.pages(of: items, end: end)
-        let focuses = items.compactMap(\.narration.focus)
+        let focuses = items.compactMap { $0.narration.focus }
         guard !focuses.isEmpty else { return }
-        var extent = LessonExtent(fields: Set(focuses.flatMap(\.fields)))
+        var extent = LessonExtent(fields: Set(focuses.flatMap { $0.fields }))
         for stop in stops {
             guard let world = walkthrough.runner.history?.world(at: stop.place) else { continue }
             states[stop.place] = StepChanges(before: world)
@@ -107,6 +108,6 @@ extension Presentation {
     func pageLabel(_ l10n: Localizer) -> String {
         let count = script.stops.count
         guard let stop = stop else { return l10n.say("caption.pages", count: count) }
-        return l10n.say("caption.stop", ["stop": stop + 1, "stops": count])
+        return l10n.say("caption.stop", "stop" => stop + 1, "stops" => count)
     }
 }

@@ -137,7 +137,9 @@ package struct Tour: Sendable {
             _ = trial.run(SessionLine(command))
         }
         guard let after = trial.history else { return }
-        expected = (after.journal.dropFirst(start.inputs).map(\.input), after.world.partitionGroups)
+        expected = (
+            after.journal.dropFirst(start.inputs).map { $0.input }, after.world.partitionGroups
+        )
     }
 
     func progress(of player: Player) -> Progress {
@@ -159,7 +161,7 @@ package struct Tour: Sendable {
         guard history.moves >= start.place.moves, history.isPast(start.place, of: history.branch)
         else { return .strayed }
         let given: [Input] = history.journal[start.inputs..<(history.moves - history.stepCount)]
-            .map(\.input)
+            .map { $0.input }
         let isExpected: Bool = expected.inputs.starts(with: given) { wanted, input in
             // Several keys make the same partition.
             guard case .links = wanted, case .links = input else { return wanted == input }

@@ -21,7 +21,7 @@ struct TourText {
             title.map { CaptionView.Piece(.title, $0) },
             (claim ?? note).map { CaptionView.Piece(.narration, $0) },
         ]
-        return own.compactMap(\.self) + [CaptionView.Piece(.narration, instruction)]
+        return own.compactMap { $0 } + [CaptionView.Piece(.narration, instruction)]
     }
 
     /// - Parameter hasTitle: false below a large headline, which has the same words.

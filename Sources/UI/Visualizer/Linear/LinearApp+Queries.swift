@@ -1,3 +1,4 @@
+import Localization
 import Narrators
 import RaftSim
 import SideViews
@@ -24,7 +25,7 @@ extension LinearApp {
         let digits = name.hasPrefix("m") ? name.dropFirst() : name[...]
         guard let number = Int(digits) else { return nil }
         guard let flight = model.world.network.flight(number) else {
-            return [format.line(.error, l10n.say("linear.isNotInFlight", ["number": number]))]
+            return [format.line(.error, l10n.say("linear.isNotInFlight", "number" => number))]
         }
         model.selection.focus = .messages
         model.selection.side = .messages
@@ -40,7 +41,7 @@ extension LinearApp {
         let rows = model.visibleRows.filter { model.story.rows[$0].step == step }
         let index = (numbers.count > 1 ? max(0, numbers[1]) : 1) - 1
         guard rows.indices.contains(index) else {
-            return [format.line(.error, l10n.say("linear.noEventOfStep", ["step": step]))]
+            return [format.line(.error, l10n.say("linear.noEventOfStep", "step" => step))]
         }
         model.selectedRow = rows[index]
         return []
@@ -59,7 +60,7 @@ extension LinearApp {
         let digits = name.hasPrefix("r") ? name.dropFirst() : name[...]
         guard let number = Int(digits) else { return nil }
         guard model.world.requests.record(number) != nil else {
-            return [format.line(.error, l10n.say("linear.thereIsNoRequest", ["number": number]))]
+            return [format.line(.error, l10n.say("linear.thereIsNoRequest", "number" => number))]
         }
         model.selection.request = number
         return LinearNetworkPresenter(model.sideContext).request()

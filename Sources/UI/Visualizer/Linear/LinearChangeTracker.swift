@@ -86,12 +86,12 @@ struct LinearChangeTracker: Sendable {
     mutating func captions(of model: Model) -> [String] {
         let pieces = model.captions + model.wayBackToTour
         guard pieces != captions else { return [] }
-        let known = Set(captions.map(\.text))
+        let known = Set(captions.map { $0.text })
         captions = pieces
         // While playing to the next stop, an aside only repeats what was already reported.
         let showsAsides = model.lessonState.presentation?.isPlaying == false
         let visible = pieces.filter { $0.kind != .aside || showsAsides }
-        guard Set(visible.map(\.text)) != known else { return [] }
+        guard Set(visible.map { $0.text }) != known else { return [] }
         let new = visible.filter { !known.contains($0.text) }
         // Back at a question whose answer was already given, repeat the question.
         return (new.isEmpty ? visible : new).map {

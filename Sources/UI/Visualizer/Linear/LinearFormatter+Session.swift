@@ -1,4 +1,5 @@
 import Debugger
+import Localization
 import Narrators
 import RaftSim
 import SideViews
@@ -13,9 +14,9 @@ extension LinearFormatter {
 
     private func source(_ rule: Rule) -> String {
         let source = RuleFormatter(l10n).source(rule)
-        if source.hasPrefix("§") { return say("linear.raft", ["dropFirst": source.dropFirst()]) }
+        if source.hasPrefix("§") { return say("linear.raft", "dropFirst" => source.dropFirst()) }
         if source.hasPrefix("D §") {
-            return say("linear.raftDissertation", ["value": source.dropFirst(3)])
+            return say("linear.raftDissertation", "value" => source.dropFirst(3))
         }
         return source
     }
@@ -27,12 +28,12 @@ extension LinearFormatter {
     }
 
     func page(_ page: TextPage) -> [String] {
-        [line(.page, page.title)] + page.lines.filter { !$0.trimmed.isEmpty }.map(\.trimmed)
+        [line(.page, page.title)] + page.lines.filter { !$0.trimmed.isEmpty }.map { $0.trimmed }
     }
 
     func layoutChange(_ arrangement: Arrangement) -> String {
         let layout = arrangement == .rows ? "auto" : arrangement.rawValue
-        return line(.done, say("linear.onAScreenThe", ["layout": layout]))
+        return line(.done, say("linear.onAScreenThe", "layout" => layout))
     }
 
     func omittedEvents(_ count: Int) -> String {
@@ -43,19 +44,19 @@ extension LinearFormatter {
 
     func unknownLine(_ text: String, nearest: String?) -> String {
         if Int(text) != nil {
-            return line(.error, say("linear.noMenuIsOpen", ["text": text]))
+            return line(.error, say("linear.noMenuIsOpen", "text" => text))
         }
         let advice =
-            nearest.map { say("linear.didYouMean", ["value": $0]) } ?? say("linear.menuListsWhatIs")
-        return line(.error, say("linear.isNotKnownHere", ["text": text, "advice": advice]))
+            nearest.map { say("linear.didYouMean", "value" => $0) } ?? say("linear.menuListsWhatIs")
+        return line(.error, say("linear.isNotKnownHere", "text" => text, "advice" => advice))
     }
 
     func wrongUse(of query: PromptQuery, _ text: String) -> String {
-        line(.error, say("linear.expected", ["text": text, "usage": query.usage]))
+        line(.error, say("linear.expected", "text" => text, "usage" => query.usage))
     }
 
     func noSuchChoice(_ number: Int, of count: Int) -> String {
-        line(.error, say("linear.theMenuHasNo", count: count, ["number": number]))
+        line(.error, say("linear.theMenuHasNo", count: count, "number" => number))
     }
 
     func noChange(_ text: String) -> String {
@@ -63,15 +64,15 @@ extension LinearFormatter {
             .done,
             text.isEmpty
                 ? say("linear.thisChangesNothingHere")
-                : say("linear.changesNothingHere", ["text": text]))
+                : say("linear.changesNothingHere", "text" => text))
     }
 
     func noSuchNodes(_ text: String, count: Int) -> String {
-        line(.error, say("linear.namesNoNodesExpected", count: count, ["text": text]))
+        line(.error, say("linear.namesNoNodesExpected", count: count, "text" => text))
     }
 
     func mark(_ mark: Mark) -> String {
-        say("linear.step2", ["name": mark.name, "step": mark.step])
+        say("linear.step2", "name" => mark.name, "step" => mark.step)
     }
 
     func menuTitle(_ group: ActionRow.Group) -> String { "\(ActionFormatter(l10n).name(group)):" }
@@ -81,7 +82,8 @@ extension LinearFormatter {
         let help =
             row.action.selectedNode == nil ? " \(ActionFormatter(l10n).help(row.action))" : ""
         let state = reason.map(notNow) ?? help
-        return say("linear.key", ["action": row.action.linearName, "keys": keys, "state": state])
+        return say(
+            "linear.key", "action" => row.action.linearName, "keys" => keys, "state" => state)
     }
 
     func menuItem(_ item: MenuItem) -> String {
@@ -89,7 +91,7 @@ extension LinearFormatter {
     }
 
     private func notNow(_ reason: String) -> String {
-        " " + say("linear.notNow", ["value": punctuated(reason)])
+        " " + say("linear.notNow", "value" => punctuated(reason))
     }
 
     func choicePrompt(_ count: Int) -> String {
@@ -98,12 +100,12 @@ extension LinearFormatter {
 
     func timer(_ timer: TimerReading) -> String {
         if timer.isWaiting {
-            return say("manual.linearRanOut", ["key": Action.campaign.linearName])
+            return say("manual.linearRanOut", "key" => Action.campaign.linearName)
         }
-        if timer.isManual { return say("manual.timerLeft", ["left": duration(timer.left)]) }
+        if timer.isManual { return say("manual.timerLeft", "left" => duration(timer.left)) }
         return timer.kind == .heartbeat
-            ? say("linear.toItsNextHeartbeat", ["left": duration(timer.left)])
-            : say("linear.toItsElectionTimeout", ["left": duration(timer.left)])
+            ? say("linear.toItsNextHeartbeat", "left" => duration(timer.left))
+            : say("linear.toItsElectionTimeout", "left" => duration(timer.left))
     }
 
     /// A page about one message: every field, with its value and its meaning.
@@ -118,7 +120,7 @@ extension LinearFormatter {
     func row(_ row: EventRow, _ viewModel: EventRowViewModel) -> String {
         say(
             "linear.step3",
-            ["step": row.step, "time": time(row.time), "reading": sentence(viewModel)])
+            "step" => row.step, "time" => time(row.time), "reading" => sentence(viewModel))
     }
 
     /// The same for one event.
@@ -126,7 +128,8 @@ extension LinearFormatter {
         var rule: Rule?
         if case .fact(let fact) = event.kind { rule = fact.rule }
         let text = sentence(EventNarrator(l10n).sentence(event), citing: rule)
-        return say("linear.step3", ["step": event.step, "time": time(event.time), "reading": text])
+        return say(
+            "linear.step3", "step" => event.step, "time" => time(event.time), "reading" => text)
     }
 
     /// A row's sentence, followed by the source of its rule.

@@ -1,3 +1,4 @@
+import Localization
 import Narrators
 import SideViews
 import TerminalUI
@@ -12,13 +13,13 @@ struct LinearHelp: Localizing {
     /// A key's name in a form that is unambiguous when read aloud.
     private func name(_ key: Key) -> String {
         guard case .character(let character) = key else { return key.name }
-        if character.isUppercase { return say("linear.capital", ["character": character]) }
+        if character.isUppercase { return say("linear.capital", "character" => character) }
         return keyNames[character] ?? key.name
     }
 
     func keys(of row: ActionRow) -> String {
         let pairs = row.pairs.map {
-            say("linear.then", ["first": name($0.first), "second": name($0.second)])
+            say("linear.then", "first" => name($0.first), "second" => name($0.second))
         }
         return (row.keys.map(name) + pairs).joined(separator: " " + say("linear.or") + " ")
     }
@@ -65,7 +66,7 @@ struct LinearHelp: Localizing {
     func overview() -> [String] {
         let topics = HelpTopic.allCases.map { topic in
             let summary = HelpTopicFormatter(l10n).summary(topic)
-            return say("linear.help2", ["value": topic.rawValue, "value2": summary])
+            return say("linear.help2", "value" => topic.rawValue, "value2" => summary)
         }
         let queries = PromptQuery.linearQueries.flatMap(usage(on:))
         let more = [
@@ -83,7 +84,7 @@ struct LinearHelp: Localizing {
                 || row.keyNames.contains(filter)
         }
         guard !rows.isEmpty else {
-            return [format.line(.error, say("linear.noKeyAndNo", ["filter": filter]))]
+            return [format.line(.error, say("linear.noKeyAndNo", "filter" => filter))]
         }
         return rows.map { summary($0.action) }
     }

@@ -1,4 +1,5 @@
 import Debugger
+import Localization
 import Narrators
 import RaftSim
 import SideViews
@@ -18,7 +19,7 @@ struct LinearHistoryPresenter: ModelLocalizing {
         return rows.map { number in
             let row = model.story.rows[number]
             return format.row(row, model.viewModel(of: row))
-        } + marks.map { format.line(.note, say("linear.mark", ["value": format.mark($0)])) }
+        } + marks.map { format.line(.note, say("linear.mark", "value" => format.mark($0))) }
     }
 
     /// Explains the selected event: its cause, its decisions with both operands, their rules, and
@@ -33,7 +34,7 @@ struct LinearHistoryPresenter: ModelLocalizing {
             return lines + [format.line(.why, HeadlineFormatter(l10n).commentary(model.world))]
         }
         let row = model.story.rows[index]
-        let time = say("linear.step6", ["step": row.step, "time": format.time(row.time)])
+        let time = say("linear.step6", "step" => row.step, "time" => format.time(row.time))
         if let viewModel = ObservedRowViewModel(index, in: model) {
             return ["\(time) \(l10n.capitalized(format.punctuated(viewModel.sentence)))"]
                 + (viewModel.rule.map { [format.rule($0)] } ?? [])
@@ -53,7 +54,7 @@ struct LinearHistoryPresenter: ModelLocalizing {
         if viewModel.cause.event != nil {
             lines.append(format.line(.hint, say("linear.whyAgainGoesTo")))
         } else if Action.remove.disabledReason(in: model) == nil {
-            lines.append(format.line(.hint, say("whatIf.chainEnds", ["key": l10n.key(.remove)])))
+            lines.append(format.line(.hint, say("whatIf.chainEnds", "key" => l10n.key(.remove))))
         }
         return lines
     }
@@ -70,7 +71,7 @@ struct LinearHistoryPresenter: ModelLocalizing {
             past.map { format.event($0.event) }
             + ahead.map { format.line(.next, format.event($0.event)) }
         let marks = model.marksHere.map {
-            format.line(.note, say("linear.mark", ["value": format.mark($0)]))
+            format.line(.note, say("linear.mark", "value" => format.mark($0)))
         }
         let branches = BranchRow.all(history).compactMap { history.branch($0.id) }
         return [format.line(.now, LinearPresenter(model).statusLine())] + lines
@@ -89,7 +90,7 @@ struct LinearHistoryPresenter: ModelLocalizing {
                     .next,
                     model.backend.endOfForecast(in: model.world, model.l10n)
                         ?? forecast.summary(under: model.world.options.rules, l10n)
-                        ?? say("linear.onlyDetailsUpTo", ["time": l10n.time(forecast.horizon)]))
+                        ?? say("linear.onlyDetailsUpTo", "time" => l10n.time(forecast.horizon)))
             ]
         }
         return forecast.rows.map { row in
@@ -102,32 +103,32 @@ struct LinearHistoryPresenter: ModelLocalizing {
         let lines = model.lessonState.goals.filter { $0.counts(in: model.history) }.map(status)
         guard !model.runner.forbidden.isEmpty else { return lines }
         let forbidden = model.runner.forbidden.joined(separator: ", ")
-        return lines + [format.line(.goal, say("linear.without", ["separator": forbidden]))]
+        return lines + [format.line(.goal, say("linear.without", "separator" => forbidden))]
     }
 
     func status(_ goal: ExerciseGoal) -> String {
         if let end = goal.result(in: model.history) {
             let cost = end.cost(l10n)
-            return format.line(.goal, say("linear.reached", ["text": goal.text, "steps": cost]))
+            return format.line(.goal, say("linear.reached", "text" => goal.text, "steps" => cost))
         }
         if let foul = goal.foul(in: model.history) {
-            let text = say("linear.rejected", ["text": goal.text, "reason": l10n.reason(foul)])
+            let text = say("linear.rejected", "text" => goal.text, "reason" => l10n.reason(foul))
             return format.line(.goal, text)
         }
         let isLate = goal.isLate(in: model.history)
         return format.line(
-            .goal, say(isLate ? "linear.tooLate" : "linear.open", ["text": goal.text]))
+            .goal, say(isLate ? "linear.tooLate" : "linear.open", "text" => goal.text))
     }
 
     // MARK: Branches
 
     func summary(_ branch: Branch) -> String {
         let fork = branch.parent.flatMap(model.history.branch).map {
-            say("linear.atStep", ["name": $0.name, "forkStep": branch.forkStep])
+            say("linear.atStep", "name" => $0.name, "forkStep" => branch.forkStep)
         }
         let first = branch.ownJournal.first
         let isHere = branch.id == model.history.current
-        return say(isHere ? "linear.branchThePresentOne" : "linear.branch2", ["name": branch.name])
+        return say(isHere ? "linear.branchThePresentOne" : "linear.branch2", "name" => branch.name)
             + " "
             + format.fields([
                 (say("linear.left"), fork ?? ""),
@@ -144,7 +145,7 @@ struct LinearHistoryPresenter: ModelLocalizing {
         let latest = [sides.one, sides.other].map {
             format.line(.last, "\($0.name), \(formatter.latest($0, at: sides.time))")
         }
-        return [say("linear.moment", ["time": format.time(sides.time)])] + latest
+        return [say("linear.moment", "time" => format.time(sides.time))] + latest
             + formatter.details(sides).map { format.line(.difference, $0) }
     }
 
@@ -155,7 +156,8 @@ struct LinearHistoryPresenter: ModelLocalizing {
             outcome.marks(of: side).map {
                 say(
                     $0.isAction ? "comparison.changedAction" : "comparison.firstDecision",
-                    ["name": sides.runs[side].name, "time": format.time($0.time), "text": $0.text])
+                    "name" => sides.runs[side].name, "time" => format.time($0.time),
+                    "text" => $0.text)
             }
         }
         let notes = outcome.caveats + sides.notes + marks

@@ -50,7 +50,7 @@ enum LinearInput {
 
     /// The action of the key with this name. A node's digit works on its own.
     private static func action(ofKey name: String, isPresenting: Bool) -> Action? {
-        let key = Action.table.lazy.flatMap(\.keys).first {
+        let key = Action.table.lazy.flatMap { $0.keys }.first {
             $0.name == name || $0 == .character(" ") && name == " "
         }
         return key.flatMap { KeyMap.standard.action(of: $0, isPresenting: isPresenting) }
@@ -62,10 +62,10 @@ enum LinearInput {
     }
 
     private static func nearest(to text: String, _ first: String) -> String? {
-        let actions = Action.allCases.flatMap({ $0.linearNames })
+        let actions = Action.allCases.flatMap { $0.linearNames }
         let names =
-            (PromptQuery.linearQueries + PromptQuery.screenQueries).map(\.name)
-            + Grammar.table.map(\.name)
+            (PromptQuery.linearQueries + PromptQuery.screenQueries).map { $0.name }
+            + Grammar.table.map { $0.name }
         return SpellingSuggester.nearest(to: text, among: actions + names)
             ?? ParseErrorFormatter.suggestion(by: first, among: names + actions)
     }

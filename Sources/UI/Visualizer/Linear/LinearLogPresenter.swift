@@ -1,3 +1,4 @@
+import Localization
 import Narrators
 import RaftSim
 import Scenes
@@ -37,7 +38,7 @@ struct LinearLogPresenter: ModelLocalizing {
         let start = max(1, min(end, base + 1), end - Self.entryLimit + 1)
         return (start...max(start, end)).map { holders(entry: $0) }
             + statuses.map { status, log in
-                say("linear.logOf", ["id": status.id]) + " "
+                say("linear.logOf", "id" => status.id) + " "
                     + format.fields([
                         (say("linear.commit2"), text(status.commit)),
                         (say("linear.applied"), text(applied(at: status))),
@@ -51,45 +52,45 @@ struct LinearLogPresenter: ModelLocalizing {
     private func entryRange(of log: EntryLog) -> String {
         guard !log.isEmpty else { return say("linear.none") }
         return say(
-            "linear.to2", ["firstIndex": log.firstIndex, "lastIndex": log.lastIndex])
+            "linear.to2", "firstIndex" => log.firstIndex, "lastIndex" => log.lastIndex)
     }
 
     private func compacted(_ log: EntryLog) -> String {
         let base = log.base
-        return base.index == 0 ? "" : say("linear.upTo", ["base": base])
+        return base.index == 0 ? "" : say("linear.upTo", "base" => base)
     }
 
     /// One log index across all nodes, grouped by the entry that they have there.
     private func holders(entry index: LogIndex) -> String {
         let statuses = knownLogs
-        let compacted = statuses.filter { index <= $0.log.base.index }.map(\.state.id)
-        let missing = statuses.filter { index > $0.log.lastIndex }.map(\.state.id)
+        let compacted = statuses.filter { index <= $0.log.base.index }.map { $0.state.id }
+        let missing = statuses.filter { index > $0.log.lastIndex }.map { $0.state.id }
         let holders = statuses.filter { index > $0.log.base.index && index <= $0.log.lastIndex }
         let texts = holders.map { $0.log[index] }.map { entry in
             "t\(entry.term) \(CommandFormatter(l10n).full(entry.displayPayload))"
         }
         var parts = texts.uniqued().map { text in
-            let nodes = zip(holders, texts).filter { $0.1 == text }.map(\.0.state.id)
-            return say("linear.at", ["text": text, "nodes": list(nodes)])
+            let nodes = zip(holders, texts).filter { $0.1 == text }.map { $0.0.state.id }
+            return say("linear.at", "text" => text, "nodes" => list(nodes))
                 + conflict(at: index, of: nodes[0])
         }
-        let unwritten = holders.map(\.state.id).filter {
+        let unwritten = holders.map { $0.state.id }.filter {
             world.standing(of: $0)?.unwritten?.contains(index) == true
         }
         if !unwritten.isEmpty {
-            parts.append(say("linear.onlyInMemoryAt", ["nodes": list(unwritten)]))
+            parts.append(say("linear.onlyInMemoryAt", "nodes" => list(unwritten)))
         }
         if !compacted.isEmpty {
-            parts.append(say("linear.truncatedAt", ["compacted": list(compacted)]))
+            parts.append(say("linear.truncatedAt", "compacted" => list(compacted)))
         }
-        if !missing.isEmpty { parts.append(say("linear.missingAt", ["missing": list(missing)])) }
+        if !missing.isEmpty { parts.append(say("linear.missingAt", "missing" => list(missing))) }
         if let entry = world.committedEntry(at: index),
             holders.contains(where: { $0.log[index].term != entry.term })
         {
-            parts.append(say("linear.committedTerm", ["term": entry.term]))
+            parts.append(say("linear.committedTerm", "term" => entry.term))
         }
         if let commitment = commitment(at: index) { parts.append(commitment) }
-        return say("linear.entry", ["index": index]) + " "
+        return say("linear.entry", "index" => index) + " "
             + parts.map(format.punctuated).joined(separator: " ")
     }
 
@@ -110,7 +111,7 @@ struct LinearLogPresenter: ModelLocalizing {
         let aware = world.nodesAware(ofCommitAt: index)
         return aware.isEmpty
             ? say("linear.committedUnnoticed")
-            : say("linear.knownCommittedAt", ["committed": list(Array(aware))])
+            : say("linear.knownCommittedAt", "committed" => list(Array(aware)))
     }
 
     private func list(_ nodes: [NodeID]) -> String {
@@ -123,12 +124,12 @@ struct LinearLogPresenter: ModelLocalizing {
         let status = NodeState(node)
         guard let log = status.log else {
             return [
-                say("linear.logOf", ["id": id]) + " "
+                say("linear.logOf", "id" => id) + " "
                     + format.punctuated(l10n.unknown).capitalizedFirst
             ]
         }
         let head =
-            say("linear.logOf", ["id": id]) + " "
+            say("linear.logOf", "id" => id) + " "
             + format.fields([
                 (say("linear.entries"), entryRange(of: log)),
                 (say("linear.truncated"), compacted(log)),
@@ -145,9 +146,9 @@ struct LinearLogPresenter: ModelLocalizing {
         let payload = format.punctuated(CommandFormatter(l10n).full(entry.displayPayload))
         var state = fate(of: position, at: status)
         if world.copy(of: position, at: status.id) == .inMemory {
-            state = say("linear.notOnDisk", ["state": state ?? ""])
+            state = say("linear.notOnDisk", "state" => state ?? "")
         }
-        return say("linear.entry2", ["index": position, "payload": payload])
+        return say("linear.entry2", "index" => position, "payload" => payload)
             + (state.map { " " + format.punctuated($0).capitalizedFirst } ?? "")
     }
 
@@ -156,7 +157,7 @@ struct LinearLogPresenter: ModelLocalizing {
         if entry.index <= applied(at: status) ?? 0 { return say("linear.applied2") }
         switch world.fate(of: entry) {
         case .committed where entry.index > status.commit ?? .max:
-            return say("linear.committedUnknownTo", ["node": status.id])
+            return say("linear.committedUnknownTo", "node" => status.id)
         case .committed: return say("linear.committed")
         case .undecided, .superseded:
             return say("linear.notCommitted2") + conflict(at: entry.index, of: status.id)
@@ -178,10 +179,10 @@ struct LinearLogPresenter: ModelLocalizing {
         where moment.moves <= history.moves {
             let step = history.branch.steps(atMove: moment.moves)
             let text = format.punctuated(moment.name.capitalizedFirst)
-            lines.append(say("linear.step5", ["step": step, "capitalizedFirst": text]))
+            lines.append(say("linear.step5", "step" => step, "capitalizedFirst" => text))
         }
         if lines.count == 1 {
-            lines.append(format.line(.now, say("linear.entryWasNotProposed", ["index": index])))
+            lines.append(format.line(.now, say("linear.entryWasNotProposed", "index" => index)))
         }
         return lines
     }

@@ -1,3 +1,4 @@
+import Localization
 import Narrators
 import RaftSim
 import SideViews
@@ -66,7 +67,7 @@ extension LinearApp {
             for side in SideView.allCases { offer(side.title(l10n), line: side.rawValue) }
         default: return nil
         }
-        return numbered(nothing: l10n.say("linear.thereIsNoTo", ["kind": kind]))
+        return numbered(nothing: l10n.say("linear.thereIsNoTo", "kind" => kind))
     }
 
     private mutating func listEvents() {
@@ -123,7 +124,7 @@ extension LinearApp {
         choices = model.preferences.themes.entries.map {
             LinearMenuItem(text: $0.name, line: "theme \($0.name)")
         }
-        return numbered(nothing: l10n.say("linear.thereIsNoTo", ["kind": "theme"]))
+        return numbered(nothing: l10n.say("linear.thereIsNoTo", "kind" => "theme"))
     }
 
     /// Lists the branches in tree order. Choosing a number switches to that branch.

@@ -1,3 +1,4 @@
+import Localization
 import Narrators
 import RaftSim
 import Scenes
@@ -31,13 +32,13 @@ struct LinearNodePresenter: ModelLocalizing {
     /// A column of the ballot grid, or some of its cells.
     func ballots(of voters: [NodeID], in campaign: Campaign) -> String {
         let words = BallotFormatter(campaign, in: world, l10n)
-        return ([say("ballot.campaign", ["summary": words.summary])] + voters.map(words.line))
+        return ([say("ballot.campaign", "summary" => words.summary)] + voters.map(words.line))
             .map(format.punctuated).joined(separator: " ")
     }
 
     /// A node's row as sentences: `Node n1. Role: follower. currentTerm: 1. …`
     private func row(_ facts: NodeFacts) -> String {
-        say("linear.node2", ["id": facts.status.id]) + " "
+        say("linear.node2", "id" => facts.status.id) + " "
             + format.fields(
                 NodeField.rowFields.map { field in
                     let lines = facts.details(of: field).joined(separator: "; ")
@@ -57,7 +58,7 @@ struct LinearNodePresenter: ModelLocalizing {
 
     func selection(of node: NodeID?) -> String {
         guard let node, model.world.node(node) != nil else {
-            return format.line(.selected, say("linear.noNodeKeysAct", ["target": model.target]))
+            return format.line(.selected, say("linear.noNodeKeysAct", "target" => model.target))
         }
         return format.line(.selected, row(of: node))
     }

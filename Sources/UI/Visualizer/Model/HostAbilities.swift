@@ -1,3 +1,4 @@
+import Localization
 import Narrators
 
 /// What the host of the screen can do. A terminal can do all of it, and a web page only copy.
@@ -18,7 +19,7 @@ package struct HostAbilities: Sendable {
     func refusal(of action: Action, _ l10n: Localizer) -> String? {
         if action == .copy, !hasClipboard { return l10n.say("disabled.noClipboard") }
         if action == .mouse, !selectsText {
-            return l10n.say("host.noSelection", ["key": l10n.key(.copy)])
+            return l10n.say("host.noSelection", "key" => l10n.key(.copy))
         }
         guard !runsPrograms else { return nil }
         if action == .suspend { return l10n.say("host.noShell") }

@@ -1,3 +1,4 @@
+import Localization
 import Narrators
 import RaftSim
 import TerminalUI
@@ -172,10 +173,10 @@ extension Model {
         if preferences.hasFullLegend {
             preferences.hasFullLegend = false
             preferences.showsHints = false
-            showNotice(l10n.say("notice.hintsOff", ["key": l10n.key(.hints)]))
+            showNotice(l10n.say("notice.hintsOff", "key" => l10n.key(.hints)))
         } else if preferences.showsHints {
             preferences.hasFullLegend = true
-            showNotice(l10n.say("notice.fullLegend", ["key": l10n.key(.hints)]))
+            showNotice(l10n.say("notice.fullLegend", "key" => l10n.key(.hints)))
         } else {
             preferences.showsHints = true
         }

@@ -1,3 +1,4 @@
+import Localization
 import Narrators
 import RaftSim
 
@@ -44,11 +45,12 @@ extension Model {
         let isSomeoneAway: Bool =
             world.partitionGroups.count > 1 || world.nodes.contains { !$0.isUp }
         if isSomeoneAway, !world.isObserved, lessonState.shownTour == nil, world.compactsByItself {
-            return showNotice(l10n.say("notice.howToSnapshot", ["limit": world.options.gcLimit]))
+            return showNotice(l10n.say("notice.howToSnapshot", "limit" => world.options.gcLimit))
         }
         let size: String = l10n.size(value.bytes.count)
         let text: String = l10n.say(
-            "notice.proposedTen", ["node": node, "first": keys[0], "last": keys[9], "size": size])
+            "notice.proposedTen", "node" => node, "first" => keys[0], "last" => keys[9],
+            "size" => size)
         showNotice(.echo(text))
     }
 }

@@ -1,4 +1,5 @@
 import Debugger
+import Localization
 import Narrators
 import RaftSim
 import RaftTrials
@@ -93,7 +94,7 @@ extension Model {
             guard query.show?(&self, arguments) == false else { break }
             let example = l10n.nodeNames.displaying(query.example, as: .words)
             showNotice(
-                l10n.say("notice.expectedUsage", ["usage": query.usage, "example": example]),
+                l10n.say("notice.expectedUsage", "usage" => query.usage, "example" => example),
                 of: text, isError: true)
             return !arguments.words.isEmpty
         case .command(let line):
@@ -112,7 +113,7 @@ extension Model {
     // MARK: Script commands
 
     func parse(_ text: String) -> ParsedLine {
-        ParsedLine(parsing: text, isAttached: world.source.isAttached)
+        ParsedLine(parsing: text, isAttached: world.source.isAttached, isTyped: true)
     }
 
     /// Runs a line, and reports the result.
@@ -175,7 +176,7 @@ extension Model {
         // A key's crash always loses the unsynced writes, so its echo need not say so.
         if case .crash(let node, keep: 0, _) = command {
             let target: String = l10n.nodeNames.displaying("\(node)", as: .words)
-            echo = l10n.say("status.crash", ["target": target])
+            echo = l10n.say("status.crash", "target" => target)
         }
         perform(ParsedLine(command), echo: echo)
     }
@@ -258,14 +259,14 @@ extension Model {
             (.timers, _, _) where isClockStoppedAtTip && parent == nil:
             showNotice(NoStop.nothingLeft)
         case (.timers, _, _) where world.options.timeouts == .manual && parent == nil:
-            showNotice(l10n.say("manual.notice", ["key": l10n.key(.campaign)]), of: text)
+            showNotice(l10n.say("manual.notice", "key" => l10n.key(.campaign)), of: text)
         case (.timers(.align), let leader?, _):
             let keys = (l10n.key(.fault), l10n.key(.alignTimers))
             showNotice(
                 l10n.say(
-                    "notice.noSplitVote", ["leader": leader, "crash": keys.0, "align": keys.1]))
+                    "notice.noSplitVote", "leader" => leader, "crash" => keys.0, "align" => keys.1))
         case (.goOn, _, .overruled(let violation)):
-            showNotice(l10n.say("notice.wentOn", ["invariant": l10n.name(violation.invariant)]))
+            showNotice(l10n.say("notice.wentOn", "invariant" => l10n.name(violation.invariant)))
         case (.goOn, _, .found) where parent == nil: showNotice(l10n.say("live.wentOn"))
         case (.branch, _, _): input.show(Notice(text))
         default:
@@ -278,7 +279,7 @@ extension Model {
             // Acting in the past starts a branch that the user did not ask for, so say so.
             let branch = history.branch.name
             showNotice(
-                l10n.say("notice.newBranch", ["branch": branch, "parent": parent]), of: text)
+                l10n.say("notice.newBranch", "branch" => branch, "parent" => parent), of: text)
         }
     }
 
@@ -299,19 +300,19 @@ extension Model {
         perform(.branch(.branch(name, from: branch.name, at: last.step, inputs: earlier)))
         guard history.current != branch.id else { return true }
         runner.history?.moveClock(to: last.time)
-        let result = l10n.say("notice.forgotten", ["branch": branch.name])
+        let result = l10n.say("notice.forgotten", "branch" => branch.name)
         showNotice(result, of: l10n.nodeNames.displaying(last.input.line(changing: world.options)))
         return true
     }
 
     mutating func rename(_ name: String, to new: String) {
         guard name != new, runOrShowError(.branch(.renameBranch(name, to: new))) else { return }
-        showNotice(l10n.say("notice.renamed", ["name": name, "new": new]))
+        showNotice(l10n.say("notice.renamed", "name" => name, "new" => new))
     }
 
     mutating func prune(_ name: String) {
         guard runOrShowError(.branch(.pruneBranch(name))) else { return }
-        showNotice(l10n.say("notice.branchGone", ["name": name]))
+        showNotice(l10n.say("notice.branchGone", "name" => name))
     }
 
     /// Shows help on a topic or a script keyword, or else searches help for the word.
@@ -341,7 +342,8 @@ extension Model {
             showNotice(
                 self.l10n.say(
                     "screen.needsThisIsIt",
-                    ["arrangement": choice.rawValue, "smallest": choice.smallest, "size": size]))
+                    "arrangement" => choice.rawValue, "smallest" => choice.smallest, "size" => size)
+            )
         }
         applyHallLayout()
         return true
@@ -423,7 +425,7 @@ extension Model {
             player.addSearchStops(stops)
             let (branch, key) = (history.branch.name, l10n.key(.stepForward))
             showNotice(
-                l10n.say("explore.onBranch", ["answer": answer, "branch": branch, "key": key]))
+                l10n.say("explore.onBranch", "answer" => answer, "branch" => branch, "key" => key))
         case nil: break
         }
         updateForecast()
@@ -432,7 +434,7 @@ extension Model {
     private mutating func open(story text: String) {
         open(Lesson(name: "shortest", summary: "", text: { text }))
         if input.notice == nil {
-            showNotice(l10n.say("shorten.opened", ["key": l10n.key(.nextStop)]))
+            showNotice(l10n.say("shorten.opened", "key" => l10n.key(.nextStop)))
         }
     }
 }

@@ -1,4 +1,5 @@
 import Debugger
+import Localization
 import Narrators
 import RaftSim
 import RaftTrials
@@ -56,7 +57,7 @@ extension Model {
 
     var headlineOfGivenLogs: Headline {
         let keys: String = l10n.say(
-            "logs.canOccurMore", ["back": l10n.key(.stepBack), "why": l10n.key(.whyNot)])
+            "logs.canOccurMore", "back" => l10n.key(.stepBack), "why" => l10n.key(.whyNot))
         // "These logs can occur" would seem to answer the question that was just refused.
         return Headline(
             hasRefusedLogs ? l10n.say("logs.stillEarlier") : l10n.say("logs.canOccur"),
@@ -81,7 +82,7 @@ extension Model {
         let format = VerdictFormatter(l10n, in: world)
         var lines: [String] = format.lines(outlook)
         var judged: TextPage = page
-        let open: [Position] = runs.filter(\.verdict.isOpen).flatMap { run in
+        let open: [Position] = runs.filter { $0.verdict.isOpen }.flatMap { run in
             run.indexes.map { Position(index: $0, term: run.term) }
         }
         if let entry = open.first(where: { $0.index == index }) ?? open.first {
@@ -125,7 +126,7 @@ extension Model {
             showNotice(
                 l10n.say(
                     "verdicts.onBranch",
-                    ["branch": history.branch.name, "key": l10n.key(.stepForward)]))
+                    "branch" => history.branch.name, "key" => l10n.key(.stepForward)))
         } catch {
             showNotice(error)
         }

@@ -1,4 +1,5 @@
 import Debugger
+import Localization
 import Narrators
 import RaftSim
 import TerminalUI
@@ -92,7 +93,7 @@ extension Model {
         body(&self)
         if !player.mayProceed {
             pause()
-            showError(l10n.say("notice.interrupted", ["time": l10n.time(world.now)]))
+            showError(l10n.say("notice.interrupted", "time" => l10n.time(world.now)))
         }
         runner.history?.mayProceed = nil
     }
@@ -150,9 +151,9 @@ extension Model {
             runner.history?.moveClock(to: time)
             return showNotice(
                 l10n.say(
-                    "notice.undoneOnBranch", ["key": l10n.key(.visitedForward), "branch": name]))
+                    "notice.undoneOnBranch", "key" => l10n.key(.visitedForward), "branch" => name))
         }
-        showNotice(l10n.say("notice.undone", ["key": l10n.key(.visitedForward)]))
+        showNotice(l10n.say("notice.undone", "key" => l10n.key(.visitedForward)))
     }
 
     /// Shows the step and time in a notice.
@@ -188,7 +189,7 @@ extension Model {
     private mutating func jumpBack(to condition: Condition) {
         let found = history.lastMove(of: history.current, before: history.moves, where: condition)
         guard let found else {
-            return showError(l10n.say("notice.neverBefore", ["condition": condition]))
+            return showError(l10n.say("notice.neverBefore", "condition" => condition))
         }
         jump(toMove: found)
         let stop: ConditionStop = history.stop(at: condition)
@@ -216,7 +217,7 @@ extension Model {
         }
         guard runOrShowError(.narration(.mark(name))) else { return }
         playback.jumps.noteChange(from: nil, to: runner.narration.last)
-        showNotice(l10n.say("notice.marked", ["name": name, "step": history.stepCount]))
+        showNotice(l10n.say("notice.marked", "name" => name, "step" => history.stepCount))
     }
 
     mutating func goToMark(_ name: String) {
@@ -229,7 +230,7 @@ extension Model {
         guard let first = words.first else { return false }
         if words.count == 1, let step = Int(first), step >= 0 { return goToStep(step) }
         if words.count == 1, Duration(first) != nil { return goToTime(first) }
-        if let landmark = Landmark(words: words, among: world.nodes.map(\.id)) {
+        if let landmark = Landmark(words: words, among: world.nodes.map { $0.id }) {
             return goTo(landmark)
         }
         guard let name = try? SessionParser.name(in: text.after(words: 1)) else { return false }
@@ -241,7 +242,7 @@ extension Model {
         let last = history.tipStepCount
         jump(toMove: history.branch.moves(atStep: step))
         if step > last {
-            showError(l10n.say("notice.branchEnds", ["step": last]))
+            showError(l10n.say("notice.branchEnds", "step" => last))
         } else {
             showPosition()
         }

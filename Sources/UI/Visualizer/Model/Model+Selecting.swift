@@ -1,4 +1,5 @@
 import Debugger
+import Localization
 import Narrators
 import RaftSim
 import SideViews
@@ -53,7 +54,7 @@ extension Model {
         showNotice(
             l10n.say(
                 "notice.nothingToScroll",
-                ["forward": l10n.key(.stepForward), "back": l10n.key(.stepBack)]))
+                "forward" => l10n.key(.stepForward), "back" => l10n.key(.stepBack)))
     }
 
     /// The number of rows in one page of the focused pane.
@@ -137,7 +138,7 @@ extension Model {
         input.clipboard = text
         let title = selection.focus.title(side: selection.side, l10n)
         let lines = text.split(separator: "\n").count
-        showNotice(l10n.say("screen.linesCopiedWhereThe", ["title": title, "lines": lines]))
+        showNotice(l10n.say("screen.linesCopiedWhereThe", "title" => title, "lines" => lines))
     }
 
     /// Selects a history row, raising the level of detail or clearing the filter if either hides
@@ -152,7 +153,7 @@ extension Model {
 
     /// Shows only some rows of the history; an empty line shows all.
     mutating func filter(by line: String) {
-        filter = HistoryFilter(line, among: world.nodes.map(\.id))
+        filter = HistoryFilter(line, among: world.nodes.map { $0.id })
         selectedRow = nil
     }
 
@@ -180,6 +181,6 @@ extension Model {
         .error(
             l10n.say(
                 forward ? "notice.noLaterRowSays" : "notice.noEarlierRowSays",
-                ["search": input.search]))
+                "search" => input.search))
     }
 }

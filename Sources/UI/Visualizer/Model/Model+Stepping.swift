@@ -1,4 +1,5 @@
 import Debugger
+import Localization
 import Narrators
 import RaftSim
 import TerminalUI
@@ -38,7 +39,7 @@ extension Model {
     mutating func cycleDetail() {
         player.cycleDetail()
         selectedRow = nil
-        showNotice(l10n.say("notice.detail", ["detail": playback.detail.name(l10n)]))
+        showNotice(l10n.say("notice.detail", "detail" => playback.detail.name(l10n)))
     }
 
     private mutating func step(forward: Bool, to target: StepTarget) {
@@ -64,8 +65,8 @@ extension Model {
         }
         showNotice(
             world.now > start
-                ? l10n.say("notice.skippedAhead", ["span": span, "key": l10n.key(.stepBack)])
-                : l10n.say("notice.skippedBack", ["span": span]))
+                ? l10n.say("notice.skippedAhead", "span" => span, "key" => l10n.key(.stepBack))
+                : l10n.say("notice.skippedBack", "span" => span))
     }
 
     /// Says why no step was taken.
@@ -75,15 +76,15 @@ extension Model {
             switch reason {
             case _ where world.pace == .manual: world.adviceAtManualPace(l10n)
             case _ where reason != .onlyDetails && world.awaitsManualTimeout:
-                l10n.forms("manual.notice", ["key": l10n.key(.campaign)])
+                l10n.forms("manual.notice", "key" => l10n.key(.campaign))
             case .nothingLeft: l10n.forms("notice.nothingHappens")
             case .idle:
                 l10n.forms(
                     "notice.onlyHeartbeats",
-                    ["propose": l10n.key(.propose), "crash": l10n.key(.fault), "play": play])
+                    "propose" => l10n.key(.propose), "crash" => l10n.key(.fault), "play" => play)
             case .unchanged(let span):
-                l10n.forms("notice.unchanged", ["span": span.roundedDown, "play": play])
-            case .onlyDetails: l10n.forms("notice.stillChanging", ["play": play])
+                l10n.forms("notice.unchanged", "span" => span.roundedDown, "play" => play)
+            case .onlyDetails: l10n.forms("notice.stillChanging", "play" => play)
             }
         showNotice(TextMetrics.fitting(forms, columns: size.width - 2, glyphs: glyphs))
     }

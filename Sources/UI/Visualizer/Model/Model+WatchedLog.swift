@@ -63,7 +63,7 @@ extension Model {
         let name = selectedNode.map(l10n.name)
         runner = walkthrough.runner
         l10n.names = world.setup.names
-        selectedNode = world.nodes.map(\.id).first { l10n.name($0) == name }
+        selectedNode = world.nodes.map { $0.id }.first { l10n.name($0) == name }
         lessonState.load(walkthrough, ranTo: history)
         player.resetRows(filter: filter, l10n)
         if let line {

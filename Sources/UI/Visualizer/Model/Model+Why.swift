@@ -1,4 +1,5 @@
 import Debugger
+import Localization
 import Narrators
 import RaftSim
 import TerminalUI
@@ -13,7 +14,9 @@ extension Model {
     /// `:why …`.
     /// - Returns: false if the words are not a question.
     mutating func askWhy(_ words: [String]) -> Bool {
-        guard let question = WhyQuestion(words, among: world.nodes.map(\.id)) else { return false }
+        guard let question = WhyQuestion(words, among: world.nodes.map { $0.id }) else {
+            return false
+        }
         answer(question, about: .why(words.joined(separator: " ")))
         return true
     }
@@ -101,7 +104,7 @@ extension Model {
             showNotice(
                 l10n.say(
                     world.source.phrases.answerElsewhere,
-                    ["place": notice.text, "key": l10n.key(.back), "step": step]))
+                    "place" => notice.text, "key" => l10n.key(.back), "step" => step))
         }
     }
 
@@ -152,7 +155,7 @@ extension Model {
         if let step = explain(row: row).nextStep() { return take(step) }
         let endsAtAction = WhyLink(explain(row: row)).action != nil
         if endsAtAction, Action.remove.disabledReason(in: self) == nil {
-            showNotice(l10n.say("whatIf.chainEnds", ["key": l10n.key(.remove)]))
+            showNotice(l10n.say("whatIf.chainEnds", "key" => l10n.key(.remove)))
         } else {
             showNotice(WhyExplainer(l10n).noCause)
         }

@@ -105,7 +105,7 @@ package struct Model: Sendable {
         let named = RuleSetFormatter(l10n).name(rules)
         showNotice(
             rules == .default && preferences.rules == nil
-                ? notice : l10n.say("notice.underRules", ["notice": notice, "rules": named]))
+                ? notice : l10n.say("notice.underRules", "notice" => notice, "rules" => named))
     }
 
     /// Copies from the old model what belongs to the user rather than to a cluster.
@@ -313,7 +313,7 @@ package struct Model: Sendable {
         guard problem != recording.problem else { return }
         recording.problem = problem
         showNotice(
-            problem.map { l10n.say("notice.notRecorded", ["problem": $0]) }
+            problem.map { l10n.say("notice.notRecorded", "problem" => $0) }
                 ?? l10n.say("notice.recordedAgain"), isError: problem != nil)
     }
 }

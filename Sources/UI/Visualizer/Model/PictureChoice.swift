@@ -82,6 +82,6 @@ extension [ScriptPage] {
         }
         guard let last = lastIndex(where: { !$0.captions.isEmpty }) else { return false }
         return self[last].view?.picture == .ring
-            && !self[(last + 1)...].flatMap(\.lines).contains { $0.narration.picture != nil }
+            && !self[(last + 1)...].flatMap { $0.lines }.contains { $0.narration.picture != nil }
     }
 }

@@ -126,9 +126,9 @@ package struct ThemeChoices: Sendable {
     func index(ofTyped name: String, _ l10n: Localizer) throws(Notice) -> Int {
         if let index = position(of: name) { return index }
         if let reason = broken.first(where: { $0.name == name })?.reason {
-            throw .error(l10n.say("theme.cannotBeRead", ["name": name, "reason": reason]))
+            throw .error(l10n.say("theme.cannotBeRead", "name" => name, "reason" => reason))
         }
-        let known = entries.map(\.name)
+        let known = entries.map { $0.name }
         let nearest = SpellingSuggester.nearest(to: name, among: known)
         throw .error(ThemeFormatter(l10n).unknownTheme(name, known: known, nearest: nearest))
     }
@@ -137,6 +137,6 @@ package struct ThemeChoices: Sendable {
     func completions(of line: String) -> [String] {
         let parts = line.split(separator: " ", omittingEmptySubsequences: false)
         guard parts.count == 2, parts[0] == "theme" else { return [] }
-        return entries.map(\.name).filter { $0.hasPrefix(parts[1]) && $0 != parts[1] }
+        return entries.map { $0.name }.filter { $0.hasPrefix(parts[1]) && $0 != parts[1] }
     }
 }

@@ -233,7 +233,7 @@ package struct Selection: Equatable, Sendable {
     /// Moves the log cursor if the log has the focus, and otherwise scrolls the log. Past the end
     /// of the logs, the cursor moves through the campaigns.
     mutating func moveInLog(by change: Int, in world: Simulation) {
-        let columns = world.campaigns.inOrder.map(\.id)
+        let columns = world.campaigns.inOrder.map { $0.id }
         if focus == .log, let index = columns.firstIndex(where: { $0 == campaign }) {
             if index + change >= 0 || world.longestLog == 0 {
                 return select(campaign: columns[min(max(0, index + change), columns.count - 1)])
@@ -260,5 +260,5 @@ package struct Selection: Equatable, Sendable {
 
 extension Simulation {
     /// The highest last index among the nodes' logs.
-    var longestLog: Int { states.compactMap(\.lastIndex).max() ?? 0 }
+    var longestLog: Int { states.compactMap { $0.lastIndex }.max() ?? 0 }
 }

@@ -1,4 +1,5 @@
 import Debugger
+import Localization
 import Narrators
 import RaftSim
 import TerminalUI
@@ -71,7 +72,7 @@ struct PanesMode: Mode {
         case .message(let number):
             guard model.world.network.flight(number) != nil else {
                 return [
-                    .show(.error(model.l10n.say("disabled.messageIsGone", ["message": number])))
+                    .show(.error(model.l10n.say("disabled.messageIsGone", "message" => number)))
                 ]
             }
             chosen.selection.show(side: .messages)
@@ -160,7 +161,7 @@ extension MouseEvent {
 
 extension Notice {
     static func unboundKey(named name: String, _ l10n: Localizer) -> Notice {
-        Notice(l10n.say("notice.noSuchKey", ["key": name, "help": l10n.key(.help)]))
+        Notice(l10n.say("notice.noSuchKey", "key" => name, "help" => l10n.key(.help)))
     }
 }
 
@@ -170,6 +171,6 @@ extension Model {
         var inner: Selection = selection
         if !hasChosenNode, inner.stepOut() { return l10n.say("status.close") }
         if !filter.isEmpty || !input.search.isEmpty { return l10n.say("status.clear") }
-        return selectedNode.map { l10n.say("status.deselect", ["node": $0]) }
+        return selectedNode.map { l10n.say("status.deselect", "node" => $0) }
     }
 }

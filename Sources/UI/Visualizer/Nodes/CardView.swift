@@ -1,3 +1,4 @@
+import Localization
 import Narrators
 import RaftSim
 import Scenes
@@ -39,7 +40,7 @@ struct CardView: View {
         if let lifecycle = EntryLifecycle(index, on: model.target, in: model.history) {
             page = EntryNarrator(l10n, story: lifecycle).page(in: model.world)
         } else if let line = model.entryLine(columns: model.size.width - 4) {
-            page = TextPage(title: l10n.say("headline.entry", ["index": index]), lines: [line])
+            page = TextPage(title: l10n.say("headline.entry", "index" => index), lines: [line])
         } else {
             return nil
         }

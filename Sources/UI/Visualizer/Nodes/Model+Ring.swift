@@ -1,4 +1,5 @@
 import Debugger
+import Localization
 import Narrators
 import NodeRing
 import RaftSim
@@ -31,7 +32,7 @@ extension Model {
         // A film has no rows for the keys and the status line.
         let height: Int = size.height + (preferences.film == nil ? 0 : 2)
         let fits: Bool = size.width >= least.width && height >= least.height
-        return fits ? nil : l10n.say("ring.tooSmall", ["size": least])
+        return fits ? nil : l10n.say("ring.tooSmall", "size" => least)
     }
 
     /// Whether the ring is drawn if the open pane leaves it room. Only the rows have ballots.
@@ -53,7 +54,7 @@ extension Model {
     mutating func switchPicture() {
         selection.picture = selection.picture == .ring ? .rows : .ring
         if selection.picture == .ring, layout?.ring == nil {
-            input.notice = Notice(l10n.say("ring.behindPane", ["key": l10n.key(.back)]))
+            input.notice = Notice(l10n.say("ring.behindPane", "key" => l10n.key(.back)))
         }
     }
 }

@@ -1,3 +1,4 @@
+import Localization
 import Narrators
 import RaftSim
 import Scenes
@@ -17,11 +18,11 @@ struct NodeDetailFormatter: Localizing {
             (status.log != nil, say("seen.log")), (status.commit != nil, say("nodes.commit")),
             (status.applied != nil, say("nodes.applied")),
         ]
-        let missing = fields.filter { !$0.isKnown }.map(\.name)
+        let missing = fields.filter { !$0.isKnown }.map { $0.name }
         guard !missing.isEmpty else { return nil }
         guard missing.count < fields.count - (status.isUp ? 0 : 1) else { return l10n.unknown }
         let list = missing.joined(separator: ", ")
-        return say(l10n.source.phrases.unknownFields, ["fields": list])
+        return say(l10n.source.phrases.unknownFields, "fields" => list)
     }
 
     /// - Parameters:
@@ -32,7 +33,7 @@ struct NodeDetailFormatter: Localizing {
         isCompact: Bool = false
     ) -> TextPage {
         TextPage(
-            title: say("nodePage.title", ["node": facts.status.id]),
+            title: say("nodePage.title", "node" => facts.status.id),
             lines: fields.flatMap { field -> [String] in
                 let (title, lines) = (field.label(l10n), facts.details(of: field))
                 guard lines.count > 1 else { return lines.map { "\(title): \($0)" } }
@@ -53,17 +54,17 @@ struct NodeDetailFormatter: Localizing {
         var lines: [String] = []
         if let unwritten = standing.unwritten {
             let entries = l10n.entries(unwritten)
-            lines.append(say("nodePage.notOnDisk", ["entries": entries]))
+            lines.append(say("nodePage.notOnDisk", "entries" => entries))
         }
         let compacted: LogIndex = NodeLog(status, world.nodes[status.id.arrayIndex], standing)
             .compacted
-        if compacted > 0 { lines.append(say("nodePage.truncated", ["index": compacted])) }
+        if compacted > 0 { lines.append(say("nodePage.truncated", "index" => compacted)) }
         if world.hasUndeletedEntries(at: status.id) { lines.append(say("nodePage.undeleted")) }
         if !world.needingSnapshot(among: [status.id]).isEmpty {
             lines.append(say("nodePage.needsSnapshot"))
         }
         return lines
-            + [standing.conflict.map(conflict), standing.missing.map(gap)].compactMap(\.self)
+            + [standing.conflict.map(conflict), standing.missing.map(gap)].compactMap { $0 }
     }
 
     func data(of id: NodeID, in world: Simulation) -> [String] {
@@ -75,16 +76,16 @@ struct NodeDetailFormatter: Localizing {
         let entries = l10n.entries(difference.entries)
         return switch difference.reference {
         case .leader(let leader):
-            say("nodePage.conflictsWithLeader", ["entries": entries, "leader": leader])
-        case .committed: say("nodePage.conflictsWithCommitted", ["entries": entries])
+            say("nodePage.conflictsWithLeader", "entries" => entries, "leader" => leader)
+        case .committed: say("nodePage.conflictsWithCommitted", "entries" => entries)
         }
     }
 
     private func gap(_ difference: LogStanding.Difference) -> String {
         let entries = l10n.entries(difference.entries)
         return switch difference.reference {
-        case .leader(let leader): say("nodePage.lacks", ["entries": entries, "leader": leader])
-        case .committed: say("nodePage.lacksCommitted", ["entries": entries])
+        case .leader(let leader): say("nodePage.lacks", "entries" => entries, "leader" => leader)
+        case .committed: say("nodePage.lacksCommitted", "entries" => entries)
         }
     }
 
@@ -93,7 +94,7 @@ struct NodeDetailFormatter: Localizing {
     /// A leader's nextIndex[] and matchIndex[], or the elements that it keeps for another node.
     func leaderState(of node: Node, in cluster: ClusterOverview) -> String {
         let status = cluster.status(of: node.id)
-        let unknown = say("nodePage.indexesUnknown", ["unknown": l10n.unknown])
+        let unknown = say("nodePage.indexesUnknown", "unknown" => l10n.unknown)
         guard status.role == .leader else {
             guard let (leader, known) = cluster.progress(of: node.id) else {
                 let isHidden =
@@ -106,7 +107,8 @@ struct NodeDetailFormatter: Localizing {
             }
             return say(
                 "nodePage.indexesAtLeader",
-                ["leader": leader.id, "peer": node.id, "match": known.match, "next": known.next])
+                "leader" => leader.id, "peer" => node.id, "match" => known.match,
+                "next" => known.next)
         }
         let others = status.configuration.members.filter { $0 != node.id }
         let peers = others.compactMap { id in
@@ -122,7 +124,7 @@ struct NodeDetailFormatter: Localizing {
             }
             return groups.isEmpty ? say("linear.none") : groups.joined(separator: ", ")
         }
-        return say("nodePage.indexes", ["next": array { $0.next }, "match": array { $0.match }])
+        return say("nodePage.indexes", "next" => array { $0.next }, "match" => array { $0.match })
     }
 
     private func peers(of leader: Node) -> [(id: NodeID, progress: Progress)] {
@@ -141,7 +143,7 @@ struct NodeDetailFormatter: Localizing {
         let incoming: [SnapshotProgress] = world.incomingSnapshots[node.id].map { [$0] } ?? []
         var lines: [String] = (incoming + outgoing).flatMap { snapshot -> [String] in
             let format = SnapshotFormatter(snapshot, l10n)
-            return [format.status, format.obstacle].compactMap(\.self)
+            return [format.status, format.obstacle].compactMap { $0 }
         }
         guard let leader = isLeader ? node : world.currentLeader.flatMap(world.node) else {
             return lines
@@ -150,7 +152,7 @@ struct NodeDetailFormatter: Localizing {
         let paused = peers.filter { $0.progress.state != .snapshot && $0.progress.isFlowPaused }
         if !paused.isEmpty {
             let nodes = l10n.names(paused.map { $0.id })
-            lines.append(say("nodePage.awaitsReply", ["leader": leader.id, "nodes": nodes]))
+            lines.append(say("nodePage.awaitsReply", "leader" => leader.id, "nodes" => nodes))
         }
         return lines
     }
@@ -178,15 +180,15 @@ struct NodeDetailFormatter: Localizing {
             lines.append(
                 apart.count == world.nodes.count - 1
                     ? say("nodePage.cutFromAll")
-                    : say("nodePage.cut", ["nodes": l10n.names(apart)]))
+                    : say("nodePage.cut", "nodes" => l10n.names(apart)))
         }
         for other in others where isCut(id, other) != isCut(other, id) {
             lines.append(
-                say(isCut(id, other) ? "nodePage.cutTo" : "nodePage.cutFrom", ["other": other]))
+                say(isCut(id, other) ? "nodePage.cutTo" : "nodePage.cutFrom", "other" => other))
         }
         for other in others where network[id, other].faults != LinkFaults() {
             let faults = network[id, other].faults
-            lines.append(say("nodePage.faults", ["other": other, "faults": faults]))
+            lines.append(say("nodePage.faults", "other" => other, "faults" => faults))
         }
         return lines
     }
@@ -197,10 +199,8 @@ struct NodeDetailFormatter: Localizing {
             let text = MessageFormatter(l10n).contents(flight)
             return say(
                 flight.isOutbound ? "rows.messageFrom" : "rows.messageTo",
-                [
-                    "number": flight.number, "node": flight.ends.hub,
-                    "message": flight.isHeld ? say("wire.held", ["message": text]) : text,
-                ])
+                "number" => flight.number, "node" => flight.ends.hub,
+                "message" => flight.isHeld ? say("wire.held", "message" => text) : text)
         }
     }
 }

@@ -1,3 +1,4 @@
+import Localization
 import Narrators
 import RaftSim
 import Scenes
@@ -65,7 +66,7 @@ package struct NodeFacts {
         case .work: formatter.work(of: node, in: cluster.world)
         case .bugs: bugs
         case .note where !status.isSimulated:
-            [formatter.unloggedFields(status)].compactMap(\.self)
+            [formatter.unloggedFields(status)].compactMap { $0 }
         default:
             value(of: field) == .unknown
                 ? [l10n.unknown] : [text(of: field)].filter { !$0.isEmpty }
@@ -79,10 +80,10 @@ package struct NodeFacts {
 
     private var logExtent: String {
         guard let last = status.lastIndex else {
-            return l10n.say("nodePage.logUnknown", ["unknown": l10n.unknown])
+            return l10n.say("nodePage.logUnknown", "unknown" => l10n.unknown)
         }
         return last == 0
-            ? l10n.say("nodePage.logEmpty") : l10n.say("nodePage.logEnds", ["index": last])
+            ? l10n.say("nodePage.logEmpty") : l10n.say("nodePage.logEnds", "index" => last)
     }
 
     /// These variables are volatile only under the paper's rules; etcd and TinyKV persist them.
@@ -90,16 +91,17 @@ package struct NodeFacts {
         let state = "\(variable(.commit)), \(variable(.applied))"
         guard status.isSimulated else { return state }
         if cluster.world.follows(.volatileCommit) {
-            return status.isUp ? state : l10n.say("nodePage.lostInCrash", ["state": state])
+            return status.isUp ? state : l10n.say("nodePage.lostInCrash", "state" => state)
         }
         return l10n.say(
-            status.isUp ? "nodePage.alsoPersisted" : "nodePage.fromDisk", ["state": state])
+            status.isUp ? "nodePage.alsoPersisted" : "nodePage.fromDisk", "state" => state)
     }
 
     /// The bugs injected into the node, or the violations found in its log.
     private var bugs: [String] {
         cluster.world.missteps.filter { $0.node == status.id }.map {
-            $0.line == 0 ? $0.says : l10n.say("explain.inLine", ["says": $0.says, "line": $0.line])
+            $0.line == 0
+                ? $0.says : l10n.say("explain.inLine", "says" => $0.says, "line" => $0.line)
         } + node.bugs.members.map { "\($0.name): \(RuleFormatter(l10n).summary($0))" }
     }
 

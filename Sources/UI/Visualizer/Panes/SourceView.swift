@@ -82,7 +82,7 @@ struct SourceView: ModelLocalizing {
             listing.code.isEmpty
             ? [] : Array(details(listing, rect.width).prefix(rect.height / 3 + 1))
         let room = max(1, rect.height - (details.isEmpty ? 0 : max(4, details.count)))
-        let selected = listing.rows.firstIndex(where: \.isSelected) ?? 0
+        let selected = listing.rows.firstIndex { $0.isSelected } ?? 0
         let first = max(0, min(selected - room * 2 / 3, listing.rows.count - room))
         buffer.write(
             listing.rows.dropFirst(first).prefix(room).map { line($0, rect.width) }, in: rect)

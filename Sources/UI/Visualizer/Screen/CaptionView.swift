@@ -118,7 +118,9 @@ package struct CaptionView: View {
             $0.narration.isCaption && !here.isBefore($0.exactPlace)
                 && history.isPast($0.place, of: branch)
         }
-        guard let last = passed.map(\.exactPlace).max(by: { $0.isBefore($1) }) else { return [] }
+        guard let last = passed.map({ $0.exactPlace }).max(by: { $0.isBefore($1) }) else {
+            return []
+        }
         let latest = passed.filter { !$0.exactPlace.isBefore(last) }.sorted { $0.order < $1.order }
         return pieces(of: latest, isHere: !last.isBefore(here), arrow: arrow)
     }

@@ -1,3 +1,4 @@
+import Localization
 import Narrators
 import RaftSim
 import TerminalUI
@@ -41,7 +42,7 @@ struct ClockView: View, ModelLocalizing {
         guard model.chrome.hasClock else { return nil }
         if let presentation = model.lessonState.presentation { return presentation.pageLabel(l10n) }
         return model.lessonState.shownTour.map {
-            say("caption.stop", ["stop": $0.stepIndex + 1, "stops": $0.steps.count])
+            say("caption.stop", "stop" => $0.stepIndex + 1, "stops" => $0.steps.count)
         }
     }
 }

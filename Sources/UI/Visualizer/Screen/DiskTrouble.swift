@@ -1,3 +1,4 @@
+import Localization
 import Narrators
 import RaftSim
 
@@ -37,9 +38,9 @@ enum DiskTrouble: CaseIterable {
     func forms(on nodes: NodeSet, _ l10n: Localizer) -> [String] {
         let names: String = l10n.names(nodes, most: 3)
         return switch self {
-        case .full: l10n.forms("status.fullDisk", count: nodes.count, ["nodes": names])
-        case .stalled: l10n.forms("status.stalledDisk", count: nodes.count, ["nodes": names])
-        case .slow: l10n.forms("status.slowDisk", count: nodes.count, ["nodes": names])
+        case .full: l10n.forms("status.fullDisk", count: nodes.count, "nodes" => names)
+        case .stalled: l10n.forms("status.stalledDisk", count: nodes.count, "nodes" => names)
+        case .slow: l10n.forms("status.slowDisk", count: nodes.count, "nodes" => names)
         }
     }
 }

@@ -12,7 +12,8 @@ package struct FrameCostFormatter: Localizing {
     func lastFrame(_ cost: FrameCost) -> String {
         "  "
             + say(
-                "theme.ms", ["bytes": cost.bytes, "microseconds": milliseconds(cost.microseconds)])
+                "theme.ms", "bytes" => cost.bytes, "microseconds" => milliseconds(cost.microseconds)
+            )
     }
 
     /// The cost of all frames, printed when the program exits.
@@ -21,16 +22,14 @@ package struct FrameCostFormatter: Localizing {
             return say("theme.noFrameWasWritten")
         }
         let lines = [
-            say("theme.frames", ["count": stats.frames, "unchanged": stats.unchanged]),
+            say("theme.frames", "count" => stats.frames, "unchanged" => stats.unchanged),
             say(
                 "theme.bytesOfFrame",
-                ["median": bytes.median, "p95": bytes.p95, "largest": bytes.largest]),
+                "median" => bytes.median, "p95" => bytes.p95, "largest" => bytes.largest),
             say(
                 "theme.timeOfFrame",
-                [
-                    "median": milliseconds(time.median), "p95": milliseconds(time.p95),
-                    "largest": milliseconds(time.largest),
-                ]),
+                "median" => milliseconds(time.median), "p95" => milliseconds(time.p95),
+                "largest" => milliseconds(time.largest)),
         ]
         return lines.joined(separator: "\n")
     }

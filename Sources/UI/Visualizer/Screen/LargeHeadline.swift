@@ -1,3 +1,4 @@
+import Localization
 import Narrators
 import RaftSim
 import TerminalUI
@@ -75,7 +76,7 @@ struct LargeHeadline: View {
     private var headline: (forms: [String], fallback: String, style: StyleRole) {
         let (world, l10n) = (model.world, model.l10n)
         guard model.preferences.hasHeadlines else {
-            return ([model.focusedPage?.focus.headline].compactMap(\.self), "", .text)
+            return ([model.focusedPage?.focus.headline].compactMap { $0 }, "", .text)
         }
         if world.verdict.isStopped { return ([], l10n.say("rows.ruleBroken"), .noticeError) }
         func starts(_ text: String) -> [String] {
@@ -85,7 +86,7 @@ struct LargeHeadline: View {
             return ([text] + heads).filter { !$0.isEmpty }
         }
         let presentation = model.isOnScript ? model.lessonState.presentation : nil
-        var own = [model.tourTitle ?? model.focusedPage?.focus.headline].compactMap(\.self)
+        var own = [model.tourTitle ?? model.focusedPage?.focus.headline].compactMap { $0 }
         if model.lessonState.shownTour?.isAtEnd == true { own = [l10n.say("tour.end")] }
         if model.isAtLessonEnd { return (own, l10n.say("focus.remember"), .text) }
         if let question = presentation?.question {
@@ -107,7 +108,7 @@ struct LargeHeadline: View {
             return (starts(title), "", .text)
         }
         let state =
-            world.currentLeader.map { l10n.say("rows.leads", ["node": $0]) }
+            world.currentLeader.map { l10n.say("rows.leads", "node" => $0) }
             ?? l10n.say("rows.nobodyLeads")
         guard own.isEmpty else { return (own, state, .text) }
         let isTelling: Bool = model.player.toldRow != nil

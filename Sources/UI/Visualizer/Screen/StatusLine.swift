@@ -1,4 +1,5 @@
 import Debugger
+import Localization
 import Narrators
 import RaftSim
 import TerminalUI
@@ -104,12 +105,12 @@ struct StatusLine: ModelLocalizing {
         let world = model.world
         var parts: [Part] = []
         if let term = world.currentTerm {
-            let text: String = say("status.term", ["term": term])
+            let text: String = say("status.term", "term" => term)
             parts.append(
                 Part(forms: [text], style: .term(term), modifiers: .bold, place: .leadership))
         }
         let names = world.leaders.filter { !$0.isDeposed }.map {
-            say("rows.leads", ["node": $0.id])
+            say("rows.leads", "node" => $0.id)
         }
         let nobody = say(world.leaders.isEmpty ? "rows.nobodyLeads" : "rows.noCurrentLeader")
         let text: String = names.isEmpty ? nobody : l10n.series(names)
@@ -132,16 +133,14 @@ struct StatusLine: ModelLocalizing {
         if let old = quorum.outgoing {
             let texts: [String] = forms(
                 "rows.twoMajorities",
-                [
-                    "old": old.needed, "oldVoters": old.voters.count,
-                    "new": quorum.incoming.needed, "newVoters": quorum.incoming.voters.count,
-                ])
+                "old" => old.needed, "oldVoters" => old.voters.count,
+                "new" => quorum.incoming.needed, "newVoters" => quorum.incoming.voters.count)
             return [Part(forms: texts, place: .majority)]
         }
         let isAsked: Bool = model.focusedPage != nil
         guard isAsked || model.isPresenting || layout.arrangement == .hall else { return [] }
         let texts: [String] = forms(
-            "rows.majority", ["needed": quorum.needed, "voters": quorum.voters.count])
+            "rows.majority", "needed" => quorum.needed, "voters" => quorum.voters.count)
         return [Part(forms: texts, style: isAsked ? .text : .textDim, place: .majority)]
     }
 
@@ -161,7 +160,7 @@ struct StatusLine: ModelLocalizing {
         let isUsual: Bool = usual.contains {
             $0.gcLimit == limit || $0.ofNewCluster(under: world.options.rules).gcLimit == limit
         }
-        let text: String = say("status.compactionLimit", ["limit": limit])
+        let text: String = say("status.compactionLimit", "limit" => limit)
         return isUsual ? [] : [Part(forms: [text], place: .limit, isMinor: true)]
     }
 
@@ -197,7 +196,7 @@ struct StatusLine: ModelLocalizing {
         if let condition = model.runner.stopCondition {
             let shown: String = l10n.nodeNames.displaying("\(condition)", as: .condition)
             let text: String = TextMetrics.truncated(
-                say("status.stopsWhen", ["condition": shown]),
+                say("status.stopsWhen", "condition" => shown),
                 columns: model.size.width / 2 - 4, glyphs: model.glyphs)
             parts.append(Part(forms: [text], style: .noticeWarning, place: .warning))
         }
@@ -232,13 +231,13 @@ struct StatusLine: ModelLocalizing {
             history.current != model.lessonState.tourBranch, !presentsRecording
         {
             let name = TextMetrics.truncated(history.branch.name, columns: 20, glyphs: model.glyphs)
-            parts.append(Part(forms: [say("status.on", ["name": name])], place: .position))
+            parts.append(Part(forms: [say("status.on", "name" => name)], place: .position))
         }
         // The layouts with more panes are for debugging, where `goto` needs step numbers.
         if model.arrangement != .rows, model.lessonState.presentation == nil {
             let steps = say(
                 "status.step",
-                ["stepCount": history.stepCount, "tipStepCount": history.tipStepCount])
+                "stepCount" => history.stepCount, "tipStepCount" => history.tipStepCount)
             parts.append(Part(forms: [steps], place: .position))
         }
         return parts
@@ -249,6 +248,6 @@ extension Simulation {
     /// A notice that the cluster runs on an earlier engine; nil if the newest would do the same.
     package func earlierEngineNotice(_ l10n: Localizer) -> String? {
         guard setup.isOnEarlierEngine else { return nil }
-        return l10n.say("notice.earlierEngine", ["engine": setup.engine.rawValue])
+        return l10n.say("notice.earlierEngine", "engine" => setup.engine.rawValue)
     }
 }

@@ -1,4 +1,5 @@
 import Debugger
+import Localization
 import Narrators
 import RaftSim
 
@@ -13,7 +14,7 @@ extension Model {
         let notes = runner.narrationHere.filter { $0.narration.removableText != nil }.map {
             PastEntry(moves: $0.place.moves...$0.place.moves, narrated: $0)
         }
-        let actions = withActions ? history.actionRows(splitAfter: Set(notes.map(\.move))) : []
+        let actions = withActions ? history.actionRows(splitAfter: Set(notes.map { $0.move })) : []
         // The sort is stable, so narration stays in order after the action of its move.
         return (actions + notes).sorted { $0.move < $1.move }
     }
@@ -57,17 +58,17 @@ extension Model {
     func label(of entry: PastEntry) -> String {
         var text: String = self.text(of: entry)
         if case .ask(let question, let answer)? = entry.narrated?.narration {
-            let reply: String = l10n.catalog.quoting("page.answer", ["answer": answer])
+            let reply: String = l10n.catalog.quoting("page.answer", "answer" => answer)
             text = "\(question) \(reply)"
         }
         let more: Int = entry.moves.count - 1
-        if more > 0 { return l10n.say("whatIf.burst", count: more, ["first": text]) }
+        if more > 0 { return l10n.say("whatIf.burst", count: more, "first" => text) }
         return entry.narrated?.isUnchecked == true ? l10n.catalog.labelingUnchecked(text) : text
     }
 
     /// Marks the captions that were written for another run.
     func markingUnchecked(_ pieces: [CaptionView.Piece]) -> [CaptionView.Piece] {
-        guard runner.narration.contains(where: \.isUnchecked) else { return pieces }
+        guard runner.narration.contains(where: { $0.isUnchecked }) else { return pieces }
         let passed = runner.narrationHere.filter {
             $0.narration.isCaption && $0.place.moves <= history.moves
         }
@@ -91,7 +92,7 @@ extension Model {
     /// The command that `propose` suggests, with the value after the last one on this branch.
     var nextProposal: String {
         let values = proposals.compactMap { $0.key == "x" ? Int32($0.value) : nil }
-        return "put x \(Int(values.max() ?? 0) + 1)"
+        return "put x \(Int64(values.max() ?? 0) + 1)"
     }
 
     /// The keys for a batch of ten proposals: `a` to `j`, next time `a2` to `j2`.
@@ -99,7 +100,7 @@ extension Model {
         let numbers = proposals.compactMap {
             $0.key == "j" ? 1 : $0.key.hasPrefix("j") ? Int32($0.key.dropFirst()) : nil
         }
-        let suffix = numbers.max().map { "\(Int($0) + 1)" } ?? ""
+        let suffix = numbers.max().map { "\(Int64($0) + 1)" } ?? ""
         return "abcdefghij".map { "\($0)\(suffix)" }
     }
 }

@@ -1,4 +1,5 @@
 import Debugger
+import Localization
 import Narrators
 import RaftSim
 
@@ -28,7 +29,7 @@ extension Model {
             whatIf.intent.edit.notes.append(
                 l10n.say(
                     "defeat.tried", count: voters.count,
-                    ["node": node, "voters": l10n.series(voters)]))
+                    "node" => node, "voters" => l10n.series(voters)))
             if world.pace == .manual {
                 whatIf.intent.edit.notes.append(l10n.say("defeat.triedByHand"))
             }

@@ -1,4 +1,5 @@
 import Debugger
+import Localization
 import Narrators
 import RaftSim
 
@@ -140,7 +141,7 @@ extension Model {
 
     /// Whether an edit revises the user's walkthrough. In an opened script, it is an experiment.
     private var isOwnWalkthrough: Bool {
-        lessonState.script == nil && runner.narrationHere.contains(where: \.narration.isCaption)
+        lessonState.script == nil && runner.narrationHere.contains { $0.narration.isCaption }
     }
 
     /// Continues on the new branch. After an experiment, compares it with the original.
@@ -158,12 +159,12 @@ extension Model {
             try? runner.replace(old, with: new)
         }
         lessonState.visitedPage = nil
-        let unchecked = runner.narrationHere.count(where: \.isUnchecked)
+        let unchecked = runner.narrationHere.count { $0.isUnchecked }
         if unchecked > 0, !isRevision {
             edit.notes.insert(
                 l10n.say(
                     "whatIf.uncheckedNote", count: unchecked,
-                    ["list": l10n.key(.whatIf), "edit": l10n.key(.edit)]), at: 0)
+                    "list" => l10n.key(.whatIf), "edit" => l10n.key(.edit)), at: 0)
         }
         _ = selection.stepOut()
         why.forgetPath()
@@ -186,12 +187,12 @@ extension Model {
         let event: String = EventNarrator(l10n).sentence(shift.event)
         return l10n.say(
             shift.direction == .earlier ? "whatIf.movedBefore" : "whatIf.movedAfter",
-            ["event": event])
+            "event" => event)
     }
 
     private mutating func showNotice(ofRevision edit: BranchEdit, _ change: String?, unchecked: Int)
     {
-        var parts: [String] = [edit.shift.map(describe), change].compactMap(\.self)
+        var parts: [String] = [edit.shift.map(describe), change].compactMap { $0 }
         if let request = edit.request.flatMap(world.requests.record),
             world.entry(of: request) == nil
         {
@@ -200,7 +201,7 @@ extension Model {
         parts += [
             unchecked == 0
                 ? l10n.say("whatIf.noneUnchecked")
-                : l10n.say("whatIf.uncheckedCount", count: unchecked, ["list": l10n.key(.whatIf)])
+                : l10n.say("whatIf.uncheckedCount", count: unchecked, "list" => l10n.key(.whatIf))
         ]
         if !edit.notes.isEmpty {
             parts.append(l10n.say("whatIf.seeNotes", count: edit.notes.count))

@@ -1,6 +1,8 @@
 import AttachCore
 import AttachProcess
 import AttachTrials
+import Localization
+import Narrators
 import Platform
 import RaftTrials
 import Synchronization
@@ -54,7 +56,7 @@ final class AdapterPool: Sendable {
                     if !isAbandoned || !run.failures.isEmpty { tally.add(run, number: next) }
                     return (tally.runCount, tally.stepCount)
                 }
-                progress?.show(say("cli.attach.progress", ["runs": runs, "steps": steps]))
+                progress?.show(say("cli.attach.progress", "runs" => runs, "steps" => steps))
             }
             progress?.end()
         }

@@ -1,5 +1,7 @@
 import ArgumentParser
 import AttachCore
+import Localization
+import Narrators
 import Platform
 
 /// `raftarium attach`: runs the user's own Raft code as the nodes, on the screen or under a fuzzer.
@@ -93,10 +95,10 @@ struct AttachCommand: ParsableCommand, ValidatedCommand {
         if let rule = ignoredRules.subtracting(AttachFinding.ruleNames).min() {
             let question = NameSuggestion.question(for: rule, among: AttachFinding.ruleNames)
             throw ValidationError(
-                say("cli.attach.noRule", ["rule": rule]) + (question.map { " " + $0 } ?? ""))
+                say("cli.attach.noRule", "rule" => rule) + (question.map { " " + $0 } ?? ""))
         }
         if let wrong = field.first(where: { $0.split(separator: "=").count != 2 }) {
-            throw ValidationError(say("cli.attach.badField", ["text": wrong]))
+            throw ValidationError(say("cli.attach.badField", "text" => wrong))
         }
         try reject(say("cli.attach.badTest"), if: test?.hasSuffix("_test.go") == false)
     }
@@ -111,7 +113,7 @@ struct AttachCommand: ParsableCommand, ValidatedCommand {
         let forReports = [("--json", json), ("--test", test != nil), ("--save", save != nil)]
         let unused = fuzz ? [] : replay == nil ? forFuzzing + forReports : forFuzzing
         if let (name, _) = unused.first(where: \.1) {
-            throw ValidationError(say("cli.attach.needsFuzz", ["option": name]))
+            throw ValidationError(say("cli.attach.needsFuzz", "option" => name))
         }
         try reject(say("cli.attach.ownNodes"), if: nodes != nil && (fuzz || replay != nil))
         try reject(say("cli.attach.ownSeed"), if: seed != nil && replay != nil)
@@ -143,7 +145,7 @@ struct AttachCommand: ParsableCommand, ValidatedCommand {
         let attachment = try launch(target)
         let greeting = attachment.adapter.greeting
         if script?.hasStore == true, !greeting.hasStore {
-            throw reportError(say("cli.attach.store.needed", ["file": replay ?? ""]))
+            throw reportError(say("cli.attach.store.needed", "file" => replay ?? ""))
         }
         guard isReporting else {
             var setup = attachment.setup.timed(like: greeting)
@@ -169,8 +171,8 @@ struct AttachCommand: ParsableCommand, ValidatedCommand {
     func launch(_ target: AttachTarget) throws(AttachTargetError) -> Attachment {
         let progress = WaitingLine { [name = target.name, folder] seconds in
             seconds < 5 || folder == nil
-                ? say("cli.attach.building", ["name": name])
-                : say("cli.attach.stillBuilding", ["seconds": seconds])
+                ? say("cli.attach.building", "name" => name)
+                : say("cli.attach.stillBuilding", "seconds" => seconds)
         }
         defer { progress.end() }
         return try target.launch(seconds: timeLimit)
@@ -180,12 +182,12 @@ struct AttachCommand: ParsableCommand, ValidatedCommand {
     private func checkOutputFiles() throws {
         for file in [test, save].compactMap(\.self) {
             if FileManager.default.fileExists(atPath: file) {
-                throw reportError(say("cli.attach.exists", ["file": file]))
+                throw reportError(say("cli.attach.exists", "file" => file))
             }
             guard access(URL(fileURLWithPath: file).deletingLastPathComponent().path, W_OK) == 0
             else {
                 let reason = SystemError(code: errno)
-                throw reportError(say("cli.file.unwritable", ["file": file, "reason": reason]))
+                throw reportError(say("cli.file.unwritable", "file" => file, "reason" => reason))
             }
         }
     }

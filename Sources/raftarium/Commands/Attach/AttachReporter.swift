@@ -4,6 +4,8 @@ import AttachGo
 import AttachReports
 import AttachTrials
 import AttachUI
+import Localization
+import Narrators
 import Platform
 
 /// `attach --fuzz` and `attach --replay`: tests one layer after the other, prints the reports, and
@@ -94,7 +96,7 @@ struct AttachReporter {
             if hasStarted, raft.report.verdict != .broken { throw error }
             let reason = error.message.replacing("\t", with: "    ")
             raft.report.store = .notBuilt(reason: reason)
-            raft.show(say("cli.attach.store.notBuilt", ["reason": reason]))
+            raft.show(say("cli.attach.store.notBuilt", "reason" => reason))
             return nil
         }
     }
@@ -129,7 +131,7 @@ struct AttachReporter {
             for: tested.finding, in: tested.schedule, isExact: exact != nil,
             tick: adapter.greeting.tick, path: file,
             summary: summary.compactMap(\.self))
-        try save(text, to: file, note: say("cli.attach.wroteTest", ["file": file]))
+        try save(text, to: file, note: say("cli.attach.wroteTest", "file" => file))
     }
 
     private func saveRun(of layer: Layer) throws {
@@ -143,7 +145,7 @@ struct AttachReporter {
             printError(note)
         }
         guard let text else { throw reportError(say("cli.attach.tooLongToSave")) }
-        try save(text, to: file, note: say("cli.attach.saved", ["file": file]))
+        try save(text, to: file, note: say("cli.attach.saved", "file" => file))
         if options.source { printError(say("cli.attach.hasSource")) }
         if layer.run.otherCaptionCount > 0 {
             printError(say("cli.attach.otherBranches", count: layer.run.otherCaptionCount))
@@ -165,7 +167,7 @@ struct AttachReporter {
     /// - Returns: the failure's number, from 1; nil to quit.
     private func chooseFailure(among count: Int) -> Int? {
         while true {
-            printOut("\n" + say("cli.attach.choose", ["last": count]))
+            printOut("\n" + say("cli.attach.choose", "last" => count))
             guard let line = ControllingTerminal()?.readLine(),
                 let number = line.isEmpty ? 1 : Int(line)
             else { return nil }

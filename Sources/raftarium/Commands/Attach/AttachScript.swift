@@ -2,6 +2,8 @@ import ArgumentParser
 import AttachCore
 import AttachReports
 import AttachUI
+import Localization
+import Narrators
 import RaftSim
 
 /// The file that `--replay` names: a list of commands, or the recording of an attached session.
@@ -36,9 +38,9 @@ struct AttachScript {
             return try AttachRecording.branches(of: runner.history, narration: runner.narration)
         } catch {
             switch error {
-            case .notAttached: throw reportError(say("cli.attach.notAttached", ["file": name]))
+            case .notAttached: throw reportError(say("cli.attach.notAttached", "file" => name))
             case .invalidCommand(let step):
-                throw reportError(say("cli.attach.badRecording", ["file": name, "step": step]))
+                throw reportError(say("cli.attach.badRecording", "file" => name, "step" => step))
             }
         }
     }

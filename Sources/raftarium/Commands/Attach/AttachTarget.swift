@@ -3,6 +3,8 @@ import AttachGo
 import AttachProcess
 import AttachReports
 import AttachTrials
+import Localization
+import Narrators
 import Platform
 
 /// What the user asked to attach: a Go package that we build an adapter for, or their own adapter.
@@ -102,7 +104,10 @@ struct AttachTarget {
         for (index, character) in zip(command.indices, command) {
             defer { previous = previous == "\\" ? " " : character }
             if previous == "\\", quote != "'" { continue }
-            if quote != nil { quote = character == quote ? nil : quote; continue }
+            if quote != nil {
+                quote = character == quote ? nil : quote
+                continue
+            }
             if "'\"`".contains(character) { quote = character }
             depth += character == "(" ? 1 : character == ")" ? -1 : 0
             let endsCommand = character == ";" || character == "&" && previous == "&"
@@ -150,7 +155,7 @@ final class Attachment {
             if case GoError.incompatible(let output) = error { reason = output }
             let line = reason?.split(separator: "\n").first { !$0.hasPrefix("#") } ?? ""
             tracer.problem = say(
-                "source.notTraced", ["reason": PrintedOutput.line(String(line), limit: 300)])
+                "source.notTraced", "reason" => PrintedOutput.line(String(line), limit: 300))
         }
         let here = FileManager.default.currentDirectoryPath + "/"
         tracer.folder = String((built.sourceFolder + "/").trimmingPrefix(here))
@@ -180,9 +185,9 @@ struct AttachTargetError: Error {
         let narrator = AttachNarrator(l10n)
         switch error {
         case .launch(let error) where error.code == EACCES && error.path.hasSuffix("/adapter"):
-            message = say("cli.attach.noExec", ["path": error.path])
+            message = say("cli.attach.noExec", "path" => error.path)
         case .limit(.outsideWait, let problem):
-            message = say("cli.attach.limit.outsideWait", ["place": problem.locations.first ?? "?"])
+            message = say("cli.attach.limit.outsideWait", "place" => problem.locations.first ?? "?")
         case .limit(let limit, let problem):
             let culprit: String = say(limit == .adapter ? "cli.attach.adapter" : "cli.attach.code")
             message =
@@ -191,12 +196,12 @@ struct AttachTargetError: Error {
         case .launch(let error): message = AttachTargetError.message(error)
         case .protocolViolation(let error): message = narrator.message(error)
         case .refused(let reason): message = reason
-        case .unanswered(let seconds): message = say("cli.attach.unanswered", ["seconds": seconds])
+        case .unanswered(let seconds): message = say("cli.attach.unanswered", "seconds" => seconds)
         case .noGreeting(let problem, let output):
             let sentence = narrator.sentence(problem, say("cli.attach.adapter"))
             let lines = output.split(separator: "\n").suffix(20).map(String.init)
             message =
-                ([say("cli.attach.noGreeting", ["problem": sentence])]
+                ([say("cli.attach.noGreeting", "problem" => sentence)]
                 + (lines.count > 1 ? lines : [])
                 + (problem.kind == .deadlock ? [say("cli.attach.flush")] : []))
                 .joined(separator: "\n")
@@ -208,30 +213,30 @@ struct AttachTargetError: Error {
     init(_ error: GoError) {
         message =
             switch error {
-            case .noGo(let required): say("cli.attach.noGo", ["required": "\(required)"])
+            case .noGo(let required): say("cli.attach.noGo", "required" => "\(required)")
             case .oldGo(let found, let required):
-                say("cli.attach.oldGo", ["found": "\(found)", "required": "\(required)"])
-            case .goFailed(let output): say("cli.attach.goFailed", ["output": output])
-            case .noFolder(let path): say("cli.attach.noFolder", ["folder": path])
-            case .noPackage(let folder): say("cli.attach.noPackage", ["folder": folder])
+                say("cli.attach.oldGo", "found" => "\(found)", "required" => "\(required)")
+            case .goFailed(let output): say("cli.attach.goFailed", "output" => output)
+            case .noFolder(let path): say("cli.attach.noFolder", "folder" => path)
+            case .noPackage(let folder): say("cli.attach.noPackage", "folder" => folder)
             case .severalPackages(let folders):
-                say("cli.attach.severalPackages", ["folders": folders.joined(separator: "\n  ")])
-            case .compile(let output): say("cli.attach.doesNotCompile", ["output": output])
+                say("cli.attach.severalPackages", "folders" => folders.joined(separator: "\n  "))
+            case .compile(let output): say("cli.attach.doesNotCompile", "output" => output)
             case .missingDependencies(let output):
-                say("cli.attach.missingDependencies", ["output": output])
-            case .incompatible(let output): say("cli.attach.incompatible", ["output": output])
-            case .notInStandIn(let output): say("cli.attach.store.notInStandIn", ["output": output])
+                say("cli.attach.missingDependencies", "output" => output)
+            case .incompatible(let output): say("cli.attach.incompatible", "output" => output)
+            case .notInStandIn(let output): say("cli.attach.store.notInStandIn", "output" => output)
             case .machine(let output): say("cli.attach.limit.machine") + "\n" + output
             case .skeleton: say("cli.attach.store.skeleton")
-            case .applyWorker(let place): say("cli.attach.store.applyWorker", ["place": place])
+            case .applyWorker(let place): say("cli.attach.store.applyWorker", "place" => place)
             case .unknownField(_, []): say("cli.attach.noFields")
             case .unknownField(let name, let known):
-                say("cli.attach.noField", ["name": name, "known": known.joined(separator: ", ")])
+                say("cli.attach.noField", "name" => name, "known" => known.joined(separator: ", "))
             case .system(let error): AttachTargetError.message(error)
             }
     }
 
     private static func message(_ error: LaunchError) -> String {
-        say("cli.attach.cannotLaunch", ["path": error.path, "reason": error.reason])
+        say("cli.attach.cannotLaunch", "path" => error.path, "reason" => error.reason)
     }
 }

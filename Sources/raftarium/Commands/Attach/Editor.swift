@@ -1,4 +1,6 @@
 import AttachProcess
+import Localization
+import Narrators
 import Platform
 
 /// The shell command that `VISUAL` or `EDITOR` names.
@@ -28,15 +30,15 @@ struct Editor {
     /// Waits for the editor.
     /// - Returns: what went wrong, if anything.
     func open(file path: String, line: Int) -> String? {
-        guard access(path, F_OK) == 0 else { return say("source.fileGone", ["file": path]) }
+        guard access(path, F_OK) == 0 else { return say("source.fileGone", "file" => path) }
         // A path with spaces is often left unquoted.
         let script = access(command, X_OK) == 0 ? #""$0" "$@""# : command + #" "$@""#
         let code = ChildProcess.runInForeground(
             ["/bin/sh", "-c", script, command] + arguments(file: path, line: line))
         return switch code {
         case 0: nil
-        case 126, 127: say("source.editorNotRun", ["editor": command])
-        default: say("source.editorFailed", ["editor": command, "code": Int(code)])
+        case 126, 127: say("source.editorNotRun", "editor" => command)
+        default: say("source.editorFailed", "editor" => command, "code" => Int(code))
         }
     }
 }

@@ -1,4 +1,6 @@
 import AttachGo
+import Localization
+import Narrators
 
 /// Has Go fetch a newer release, and tells the user about it.
 struct GoUpgradeRun {
@@ -9,8 +11,8 @@ struct GoUpgradeRun {
         let found: String = upgrade.found.description
         do throws(GoUpgrade.Failure) {
             try upgrade.checkPermission()
-            printError(say("cli.attach.upgrade.notice", ["found": found, "release": release]))
-            let progress = WaitingLine { say("cli.attach.upgrade.waiting", ["seconds": $0]) }
+            printError(say("cli.attach.upgrade.notice", "found" => found, "release" => release))
+            let progress = WaitingLine { say("cli.attach.upgrade.waiting", "seconds" => $0) }
             defer { progress.end() }
             return try upgrade.fetch()
         } catch {
@@ -25,21 +27,21 @@ struct GoUpgradeRun {
         case .forbidden(let setting):
             let reason: String = say(
                 "cli.attach.upgrade.forbidden",
-                ["found": upgrade.found.description, "setting": setting])
+                "found" => upgrade.found.description, "setting" => setting)
             return advice(
                 after: reason, ["GOTOOLCHAIN=auto"], needsProxy: upgrade.setting("GOPROXY") == "off"
             )
         case .failed(let output) where output.contains("GOSUMDB=off"):
             return say(
                 "cli.attach.upgrade.unverified",
-                ["release": release, "command": command(with: ["GOSUMDB="])])
+                "release" => release, "command" => command(with: ["GOSUMDB="]))
         case .failed(let output):
             let lines: String = output.split(separator: "\n").joined(separator: "\n")
-            let reason = say("cli.attach.upgrade.failed", ["release": release, "output": lines])
+            let reason = say("cli.attach.upgrade.failed", "release" => release, "output" => lines)
             return advice(after: reason, [], needsProxy: true)
         case .stalled:
             let reason: String = say(
-                "cli.attach.upgrade.stalled", ["release": release, "seconds": GoUpgrade.patience])
+                "cli.attach.upgrade.stalled", "release" => release, "seconds" => GoUpgrade.patience)
             return advice(after: reason, [], needsProxy: true)
         }
     }

@@ -1,4 +1,5 @@
 import Localization
+import Narrators
 import Platform
 
 /// What one export costs, measured as a process of its own.
@@ -17,20 +18,17 @@ private struct ExportResults: Codable {
     func line(comparedWith usual: ExportResults?) -> String {
         let line = say(
             "cli.bench.export",
-            [
-                "workload": workload, "size": size, "format": format, "seconds": seconds.fixed(2),
-                "ratio": (seconds / runSeconds).fixed(1), "goal": max(2, 20 * runSeconds).fixed(1),
-                "memory": peakBytes >> 20, "file": fileBytes >> 10,
-            ])
+            "workload" => workload, "size" => size, "format" => format,
+            "seconds" => seconds.fixed(2),
+            "ratio" => (seconds / runSeconds).fixed(1), "goal" => max(2, 20 * runSeconds).fixed(1),
+            "memory" => peakBytes >> 20, "file" => fileBytes >> 10)
         guard let usual, usual.size < size else { return line }
         let memory = Double(peakBytes) / Double(usual.peakBytes)
         let file = Double(fileBytes) / Double(usual.fileBytes)
         let growth = say(
             "cli.bench.exportGrowth",
-            [
-                "time": (seconds / usual.seconds).fixed(1), "memory": memory.fixed(1),
-                "file": file.fixed(1),
-            ])
+            "time" => (seconds / usual.seconds).fixed(1), "memory" => memory.fixed(1),
+            "file" => file.fixed(1))
         return line + "; " + growth
     }
 }
@@ -103,7 +101,7 @@ extension BenchCommand {
             wait4(process, &status, 0, &usage) == process, status == 0, stat(file, &info) == 0
         else {
             throw reportError(
-                say("cli.bench.exportFailed", ["arguments": arguments.joined(separator: " ")]))
+                say("cli.bench.exportFailed", "arguments" => arguments.joined(separator: " ")))
         }
         func seconds(_ time: timeval) -> Double {
             let fraction: Double = Double(time.tv_usec) / 1e6

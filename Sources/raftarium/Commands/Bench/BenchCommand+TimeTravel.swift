@@ -1,4 +1,5 @@
 import Localization
+import Narrators
 import RaftTrials
 
 /// The CPU time and memory that it costs to jump to any moment of a long history.
@@ -35,23 +36,21 @@ struct TimeTravelResults: Codable {
         var line: String {
             say(
                 "cli.bench.quantiles",
-                ["median": median.fixed(2), "p99": p99.fixed(2), "most": max.fixed(2)])
+                "median" => median.fixed(2), "p99" => p99.fixed(2), "most" => max.fixed(2))
         }
     }
 
     var line: String {
         let summary = say(
             "cli.bench.travel",
-            [
-                "nodes": nodes, "steps": steps, "events": events,
-                "perStep": Int(nanosecondsPerStep), "leap": leap.line, "back": stepBack.line,
-                "copies": copies,
-            ])
+            "nodes" => nodes, "steps" => steps, "events" => events,
+            "perStep" => Int(nanosecondsPerStep), "leap" => leap.line, "back" => stepBack.line,
+            "copies" => copies)
         guard let bytes else { return summary }
         let perStep = (Double(bytes) / Double(steps)).fixed(0)
         let perEvent = (Double(bytes) / Double(events)).fixed(0)
         return summary + "; "
-            + say("cli.bench.memory", ["perStep": perStep, "perEvent": perEvent])
+            + say("cli.bench.memory", "perStep" => perStep, "perEvent" => perEvent)
     }
 }
 

@@ -1,4 +1,5 @@
 import Localization
+import Narrators
 import Platform
 import RaftSim
 import TerminalUI
@@ -13,7 +14,7 @@ private struct WhyResults: Codable {
     var check: TimeTravelResults.Quantiles
 
     var line: String {
-        say("cli.bench.whyResult", ["steps": steps, "press": press.line, "check": check.line])
+        say("cli.bench.whyResult", "steps" => steps, "press" => press.line, "check" => check.line)
     }
 }
 

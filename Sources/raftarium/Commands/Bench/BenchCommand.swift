@@ -1,5 +1,6 @@
 import ArgumentParser
 import Localization
+import Narrators
 import Platform
 import RaftSim
 import RaftTrials
@@ -82,12 +83,12 @@ struct BenchCommand: ParsableCommand, ValidatedCommand {
         let bare = try measureSteps(isBare: true).median
         report.bareStepsPerSecond = bare
         show(
-            say("cli.bench.bare", ["rate": Int(bare)]), 1 / bare,
+            say("cli.bench.bare", "rate" => Int(bare)), 1 / bare,
             earlier.map { 1 / $0.bareStepsPerSecond })
         let states = measureStates()
         report.statesPerSecond = states
         show(
-            say("cli.bench.states", ["rate": Int(states)]), 1 / states,
+            say("cli.bench.states", "rate" => Int(states)), 1 / states,
             earlier.map { 1 / $0.statesPerSecond })
         let stepResults = try measureSteps(isBare: false)
         report.steps = stepResults
@@ -99,7 +100,7 @@ struct BenchCommand: ParsableCommand, ValidatedCommand {
     private func show(_ line: String, _ cost: Double, _ before: Double?) {
         guard !json else { return }
         guard let before, (0.001...1_000).contains(cost / before) else { return printOut(line) }
-        printOut(line + "; " + say("cli.bench.before", ["ratio": (cost / before).fixed(2)]))
+        printOut(line + "; " + say("cli.bench.before", "ratio" => (cost / before).fixed(2)))
     }
 
     private func measure(_ load: ReplicationBenchmark.Load) throws -> CommitResults {
@@ -205,7 +206,7 @@ enum BenchError: Error, CustomStringConvertible {
         case .inconsistent(let load):
             say(
                 "cli.bench.inconsistent",
-                ["nodes": load.nodes, "batch": load.batch, "bytes": load.bytes])
+                "nodes" => load.nodes, "batch" => load.batch, "bytes" => load.bytes)
         case .inexactTravel: say("cli.bench.inexactTravel")
         case .brokenInvariant: say("cli.bench.brokenInvariant")
         case .notCaughtUp: say("cli.bench.notCaughtUp")

@@ -1,4 +1,5 @@
 import Localization
+import Narrators
 import Platform
 
 /// What `raftarium bench` has measured: one JSON object, which a later run can be compared with.
@@ -74,7 +75,7 @@ struct BenchReport: Codable {
         do {
             return try JSONDecoder().decode(BenchReport.self, from: Data(bytes))
         } catch {
-            throw reportError(say("cli.bench.noResult", ["file": ScriptFile.name(of: path)]))
+            throw reportError(say("cli.bench.noResult", "file" => ScriptFile.name(of: path)))
         }
     }
 }
@@ -97,8 +98,8 @@ struct RoundResults: Codable {
     var line: String {
         let results = say(
             kind == .idleTick ? "cli.bench.idleTick" : "cli.bench.election", count: nodes,
-            ["time": Int(median), "repetitions": wholeNumbers(nanoseconds)])
-        return facts ? say("cli.bench.withFacts", ["line": results]) : results
+            "time" => Int(median), "repetitions" => wholeNumbers(nanoseconds))
+        return facts ? say("cli.bench.withFacts", "line" => results) : results
     }
 }
 
@@ -119,14 +120,12 @@ struct CatchUpResults: Codable {
     var line: String {
         let results = say(
             "cli.bench.catchUp", count: snapshots,
-            [
-                "behind": behind, "perEntry": Int(nanosecondsPerEntry),
-                "seconds": secondsToCatchUp.fixed(4),
-                "virtual": virtualSecondsToCatchUp.fixed(3), "bytes": snapshotBytes,
-                "log": longestLog, "diskLog": longestDiskLog, "unsynced": longestUnsynced,
-            ])
+            "behind" => behind, "perEntry" => Int(nanosecondsPerEntry),
+            "seconds" => secondsToCatchUp.fixed(4),
+            "virtual" => virtualSecondsToCatchUp.fixed(3), "bytes" => snapshotBytes,
+            "log" => longestLog, "diskLog" => longestDiskLog, "unsynced" => longestUnsynced)
         guard let peak = peakResidentKiB else { return results }
-        return results + "; " + say("cli.bench.peak", ["size": peak / 1_024])
+        return results + "; " + say("cli.bench.peak", "size" => peak / 1_024)
     }
 }
 
@@ -141,12 +140,10 @@ struct CommitResults: Codable {
     func line(withFacts: Bool) -> String {
         let results = say(
             "cli.bench.commits", count: nodes,
-            [
-                "batch": batch, "bytes": bytes, "perCommit": Int(median),
-                "perSecond": Int(1e9 / median), "messages": messagesPerCommit.fixed(2),
-                "repetitions": wholeNumbers(nanosecondsPerCommit),
-            ])
-        return withFacts ? say("cli.bench.withFacts", ["line": results]) : results
+            "batch" => batch, "bytes" => bytes, "perCommit" => Int(median),
+            "perSecond" => Int(1e9 / median), "messages" => messagesPerCommit.fixed(2),
+            "repetitions" => wholeNumbers(nanosecondsPerCommit))
+        return withFacts ? say("cli.bench.withFacts", "line" => results) : results
     }
 }
 
@@ -158,10 +155,8 @@ struct StepResults: Codable {
     var line: String {
         say(
             "cli.bench.simulation",
-            [
-                "rate": Int(median), "events": eventsPerStep.fixed(2),
-                "repetitions": wholeNumbers(stepsPerSecond),
-            ])
+            "rate" => Int(median), "events" => eventsPerStep.fixed(2),
+            "repetitions" => wholeNumbers(stepsPerSecond))
     }
 }
 

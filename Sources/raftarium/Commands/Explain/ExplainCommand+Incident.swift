@@ -1,8 +1,10 @@
 import ArgumentParser
 import Forecasts
 import IncidentUI
+import Localization
 import LogChecker
 import LogReports
+import Narrators
 
 /// `raftarium explain` on the logs of a real system.
 extension ExplainCommand {
@@ -13,7 +15,7 @@ extension ExplainCommand {
         var report = whole
         if anonymous {
             let names = report.incidents[0].realNames.sorted(by: <).map { "\($0) = \($1)" }
-            printError(say("incident.replaced", ["list": names.joined(separator: ", ")]))
+            printError(say("incident.replaced", "list" => names.joined(separator: ", ")))
         }
         // Plain text and the screen show the answer first and simulate afterwards.
         if json || html != nil || asksForForecast { report.forecast = try forecast(for: report) }
@@ -61,9 +63,9 @@ extension ExplainCommand {
 
     func rejectUnreadable(_ systemLogs: IncidentLogs) throws {
         let files = systemLogs.parser.reversedFiles
-        for file in files { printError(say("incident.reversed", ["file": file])) }
+        for file in files { printError(say("incident.reversed", "file" => file)) }
         let lines = systemLogs.parser.multiRecordLines
-        for line in lines { printError(say("incident.crowded", ["place": line.text])) }
+        for line in lines { printError(say("incident.crowded", "place" => line.text)) }
         if !files.isEmpty || !lines.isEmpty { throw ExitCode(2) }
     }
 
@@ -82,7 +84,7 @@ extension ExplainCommand {
         if !file.hasSuffix(".html"), LogFiles([file]).canBeReadAgain,
             let first = try LogFile(file).read().first, first != UInt8(ascii: "<")
         {
-            throw reportError(say("incident.noPage", ["file": file]))
+            throw reportError(say("incident.noPage", "file" => file))
         }
         try OutputFile.write(page, to: file)
     }

@@ -1,8 +1,10 @@
 import ArgumentParser
 import EmbeddedFiles
 import Forecasts
+import Localization
 import LogChecker
 import LogReports
+import Narrators
 import Platform
 import TerminalUI
 
@@ -53,7 +55,7 @@ struct ExplainCommand: ParsableCommand, ValidatedCommand {
 
     func validateOptions() throws {
         if let html, TextFile.isSame(html, asAnyOf: files) {
-            throw ValidationError(say("explain.ownLog", ["file": html]))
+            throw ValidationError(say("explain.ownLog", "file" => html))
         }
         try reject(say("explain.noFile"), if: files.isEmpty && snippet == nil && score == nil)
         try reject(say("explain.oneOfTwo"), if: json && summary)
@@ -162,7 +164,7 @@ struct ExplainCommand: ParsableCommand, ValidatedCommand {
     private func overview(of runs: [RunReport]) -> String {
         let brokenCount: Int = runs.count(where: { $0.verdict == .broken })
         guard brokenCount > 0 else { return say("explain.moreRuns", count: runs.count) }
-        return say("explain.brokenRuns", count: brokenCount, ["runs": runs.count])
+        return say("explain.brokenRuns", count: brokenCount, "runs" => runs.count)
     }
 
     /// Prints the summary of a real system's clusters or groups, with what belongs to no run.
@@ -203,7 +205,7 @@ struct ExplainCommand: ParsableCommand, ValidatedCommand {
             let origin = first.origins[cause.line]
             let run = origin?.file ?? cause.file ?? first.name ?? say("explain.run")
             let line = origin?.line ?? cause.line
-            printOut(indent + say("explain.firstIn", ["run": run, "line": line]))
+            printOut(indent + say("explain.firstIn", "run" => run, "line" => line))
         }
     }
 }

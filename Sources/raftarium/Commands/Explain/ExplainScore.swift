@@ -1,6 +1,8 @@
 import ArgumentParser
+import Localization
 import LogChecker
 import LogReports
+import Narrators
 
 /// Scores how many logs in a folder get the right verdict; for people who change a check.
 ///
@@ -25,7 +27,7 @@ enum ExplainScore {
             printOut("\(isCorrect ? "  " : "! ")\(cells[0]): \(report.verdict.rawValue)")
             printOut("    \(expected)\n    \(found)")
         }
-        printOut(say("explain.scored", ["right": correct, "all": rows.count]))
+        printOut(say("explain.scored", "right" => correct, "all" => rows.count))
         if correct < rows.count { throw ExitCode(1) }
     }
 

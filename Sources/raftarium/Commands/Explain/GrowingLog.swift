@@ -1,5 +1,7 @@
+import Localization
 import LogChecker
 import LogReports
+import Narrators
 import RaftSim
 import Visualizer
 
@@ -41,7 +43,7 @@ final class GrowingLog {
             guard !tailer.isAtEnd, window?.canBeShown != true, systemLogs?.hasRead != true else {
                 break
             }
-            if !hasAnnounced { printError(say("explain.waits", ["file": file.name])) }
+            if !hasAnnounced { printError(say("explain.waits", "file" => file.name)) }
             hasAnnounced = true
         }
         tailer.waitBudget = 0
@@ -142,7 +144,7 @@ final class GrowingLog {
             return .lines(news)
         }
         hasCause = true
-        news.append(window.presenter.line(reporting: cause, at: last.observed.time))
+        news.append(window.presenter.line(reporting: cause, at: Int(last.observed.time)))
         return .lines(news, mark: window.presenter.mark(atStep: steps + news.count))
     }
 }

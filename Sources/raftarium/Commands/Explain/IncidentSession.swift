@@ -1,5 +1,6 @@
 import CursesTerminal
 import IncidentUI
+import Localization
 import LogReports
 import Narrators
 import Platform
@@ -57,7 +58,7 @@ final class IncidentSession: IncidentHost {
         let page = IncidentPage.html(of: report, tableWidth: TerminalSize.tableColumns)
         let signed = Data(ExportDigest.comment.signing(Array(page.utf8)))
         let isSaved = FileManager.default.createFile(atPath: file, contents: signed)
-        return say(isSaved ? "incident.screen.saved" : "incident.screen.unsaved", ["file": file])
+        return say(isSaved ? "incident.screen.saved" : "incident.screen.unsaved", "file" => file)
     }
 
     func open(_ model: Model, on terminal: inout CursesTerminal) {
@@ -72,7 +73,7 @@ final class IncidentSession: IncidentHost {
             model.preferences.keyMap = KeyMap(keys)
         }
         var app = App(
-            model: model, terminal: terminal, clock: realMicroseconds,
+            model: model, terminal: terminal, clock: realClock,
             write: {
                 recorder.append($0)
                 return recorder.writeError

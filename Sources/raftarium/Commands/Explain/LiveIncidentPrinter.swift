@@ -1,5 +1,7 @@
 import Incidents
+import Localization
 import LogReports
+import Narrators
 
 /// Prints the story as it unfolds while a pipe stays open, such as one from `tail -f`.
 final class LiveIncidentPrinter {
@@ -51,7 +53,7 @@ final class LiveIncidentPrinter {
             guard printed?.contains(key) != true else { return }
             var row = row()
             if let group = incident.group {
-                row.text = say("incident.group", ["group": group, "answer": row.text])
+                row.text = say("incident.group", "group" => group, "answer" => row.text)
             }
             rows.append((key, row))
         }

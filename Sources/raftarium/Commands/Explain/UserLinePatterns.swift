@@ -1,6 +1,7 @@
 import ArgumentParser
 import Localization
 import LogChecker
+import Narrators
 import TerminalUI
 
 /// The user's explanations of what log lines mean, given with `--read`. Each value is a pattern, or
@@ -36,13 +37,13 @@ struct UserLinePatterns {
         switch problem {
         case .kind(let word):
             let kinds = UserLinePattern.Kind.allCases.map(\.rawValue).joined(separator: ", ")
-            return say("explain.wording.kind", ["word": word, "kinds": kinds])
+            return say("explain.wording.kind", "word" => word, "kinds" => kinds)
         case .part(let part, let kind):
             let parts = kind.placeholders.map { "{\($0)}" }.joined(separator: " ")
             return say(
                 "explain.wording.part",
-                ["text": text, "part": "{\(part)}", "kind": kind.rawValue, "parts": parts])
-        case .adjacent: return say("explain.wording.adjacent", ["text": text])
+                "text" => text, "part" => "{\(part)}", "kind" => kind.rawValue, "parts" => parts)
+        case .adjacent: return say("explain.wording.adjacent", "text" => text)
         }
     }
 
@@ -50,7 +51,7 @@ struct UserLinePatterns {
     static func advice(on shapes: LineShapes) -> String? {
         guard shapes.isMostlyUnread else { return nil }
         var lines = [
-            say("explain.unread", count: shapes.lineCount, ["read": shapes.readCount]).wrapped(
+            say("explain.unread", count: shapes.lineCount, "read" => shapes.readCount).wrapped(
                 columns: TerminalSize.textColumns)
         ]
         let frequent = shapes.frequent

@@ -1,6 +1,7 @@
 import ArgumentParser
 import Exports
 import Localization
+import Narrators
 import Platform
 import RaftSim
 import TerminalUI
@@ -151,23 +152,23 @@ struct ExportCommand: ParsableCommand, ValidatedCommand {
         try reject(say("cli.export.titleAlone"), if: title != nil)
         try reject(say("cli.export.repositoryAlone"), if: repository != nil)
         if files.count > 1 {
-            throw ValidationError(say("cli.export.oneScript", ["file": files[1]]))
+            throw ValidationError(say("cli.export.oneScript", "file" => files[1]))
         }
         try reject(say("cli.export.noText"), if: file == nil && outputs.map(\.kind) != [.live])
         // In `export --live lesson.raft` the file is the input: never overwrite it with a page.
         if file == nil, let live, live != "-", !live.hasSuffix(".html"), !live.hasSuffix(".htm") {
-            throw ValidationError(say("cli.export.noPage", ["file": live]))
+            throw ValidationError(say("cli.export.noPage", "file" => live))
         }
         try reject(say("cli.export.nothing"), if: outputs.isEmpty)
         for (index, output) in outputs.enumerated()
         where outputs[..<index].contains(where: { Self.isSameTarget($0.target, output.target) }) {
             let target = output.target == "-" ? say("cli.file.standardOutput") : output.target
-            throw ValidationError(say("cli.export.twice", ["target": target]))
+            throw ValidationError(say("cli.export.twice", "target" => target))
         }
         if let file = file.map(ScriptSource.path),
             outputs.contains(where: { TextFile.isSame($0.target, asAnyOf: [file]) })
         {
-            throw ValidationError(say("cli.export.isText", ["file": file]))
+            throw ValidationError(say("cli.export.isText", "file" => file))
         }
         for (kind, target) in outputs {
             if let refusal = kind.refusal(ofName: target) { throw ValidationError(refusal) }
@@ -189,7 +190,7 @@ struct ExportCommand: ParsableCommand, ValidatedCommand {
     private func rejectUnusedOptions() throws {
         for option in givenOptions {
             try reject(
-                say("cli.export.notForPlayground", ["option": option.spelling]),
+                say("cli.export.notForPlayground", "option" => option.spelling),
                 if: file == nil && !option.isUsedByPlayground)
             if let refusal = option.refusal(for: outputs.map(\.kind), hasLadder: ladder) {
                 throw ValidationError(refusal)
@@ -233,12 +234,12 @@ struct ExportCommand: ParsableCommand, ValidatedCommand {
             outputs.map(\.kind.traits.option)
             + givenOptions.filter { !$0.isUsedBySite }.map(\.spelling)
         if let other = others.first {
-            throw ValidationError(say("cli.export.siteAlone", ["option": other]))
+            throw ValidationError(say("cli.export.siteAlone", "option" => other))
         }
         try reject(say("cli.export.titleIsBlank"), if: title?.allSatisfy(\.isWhitespace) == true)
         try reject(say("cli.export.badRepository"), if: repository?.hasPrefix("https://") == false)
         let isFile = folder.isEmpty || folder == "-" || TextFile.isRegular(folder)
-        try reject(say("cli.export.siteNeedsFolder", ["file": folder]), if: isFile)
+        try reject(say("cli.export.siteNeedsFolder", "file" => folder), if: isFile)
     }
 
     /// Whether two outputs both go to standard output, or to one file that need not exist yet.
@@ -279,7 +280,7 @@ struct ExportCommand: ParsableCommand, ValidatedCommand {
         guard let file else { return try savePlayground(theme, progress) }
         let source = try ScriptSource.load(file)
         if ScriptSource.path(of: file) != file {
-            printError(say("cli.export.takesLast", ["file": source.name]))
+            printError(say("cli.export.takesLast", "file" => source.name))
         }
         // A copy has no size limit, so it succeeds even if another export would fail.
         if let recording {
@@ -352,12 +353,13 @@ struct ExportCommand: ParsableCommand, ValidatedCommand {
         } catch {
             let status: ExitCode = reportFailure(error.reason, in: source.name, line: error.line)
             if let name = rules?.rawValue {
-                printError(say("cli.export.failsUnderRules", ["file": source.name, "rules": name]))
+                printError(
+                    say("cli.export.failsUnderRules", "file" => source.name, "rules" => name))
             }
             throw status
         }
         if live != nil, walkthrough.runner.history?.world.isObserved == true {
-            throw reportError(say("cli.export.onlyWatched", ["file": source.name]))
+            throw reportError(say("cli.export.onlyWatched", "file" => source.name))
         }
         return walkthrough
     }
@@ -405,8 +407,8 @@ struct ExportCommand: ParsableCommand, ValidatedCommand {
         guard target != "-", isatty(STDERR_FILENO) == 1 else { return }
         printError(
             kind == .cast
-                ? say("cli.export.wroteCast", ["file": target, "size": screenSize])
-                : say("cli.export.wrote", ["file": target]))
+                ? say("cli.export.wroteCast", "file" => target, "size" => screenSize)
+                : say("cli.export.wrote", "file" => target))
     }
 
     /// Says what was exported, unless that is one picture or goes into a pipe.
@@ -415,7 +417,7 @@ struct ExportCommand: ParsableCommand, ValidatedCommand {
             $0.target != "-" && $0.kind.traits.kind != .still
         }
         guard hasPages, file != nil else { return }
-        printError(say("cli.export.took", count: span.pageCount, ["title": title]))
+        printError(say("cli.export.took", count: span.pageCount, "title" => title))
     }
 
     private func save(
@@ -435,7 +437,7 @@ struct ExportCommand: ParsableCommand, ValidatedCommand {
             guard film.droppedFrames > 0 else { break }
             let all: Int = film.droppedFrames + film.frameCount
             printError(
-                say("cli.export.droppedFrames", ["dropped": film.droppedFrames, "all": all]))
+                say("cli.export.droppedFrames", "dropped" => film.droppedFrames, "all" => all))
         }
         confirm(target, as: kind)
     }
@@ -452,16 +454,16 @@ struct ExportCommand: ParsableCommand, ValidatedCommand {
         try look.save(in: report.folder)
         if report.hasRewrittenText { confirm(target, as: .markdown) }
         for line in article.linesWithoutInspector {
-            printError(say("cli.export.noInspector", ["file": file ?? "", "line": line]))
+            printError(say("cli.export.noInspector", "file" => file ?? "", "line" => line))
         }
         report.notes.forEach(printError)
         guard !report.additions.isEmpty else { return }
         let isOnlyHandout: Bool =
             report.outdatedHandout != nil && report.additions.hasPrefix("<details>")
         if let title = report.outdatedHandout {
-            printError(say("cli.export.outdatedHandout", ["title": title, "file": target]))
+            printError(say("cli.export.outdatedHandout", "title" => title, "file" => target))
         }
-        if !isOnlyHandout { printError(say("cli.export.newPages", ["file": target])) }
+        if !isOnlyHandout { printError(say("cli.export.newPages", "file" => target)) }
         // The blank lines let the author append the output to the article.
         let markdown = "\n\(report.additions)\n"
         let isOutputTaken: Bool = outputs.contains { $0.target == "-" }
@@ -522,7 +524,7 @@ struct ExportCommand: ParsableCommand, ValidatedCommand {
         settings.glyphs = ascii ? .cjk : .unicode
         let rate: Int = fps ?? kind.traits.framesPerSecond ?? settings.framesPerSecond
         settings.framesPerSecond = kind == .gif ? min(rate, VideoEncoder.mostGIFFrames) : rate
-        settings.idleLimit = idleLimit?.microseconds ?? settings.idleLimit
+        settings.idleLimit = idleLimit.map { Int($0.microseconds) } ?? settings.idleLimit
         settings.speed = speed
         settings.length = length.map { Int($0.microseconds) } ?? settings.length
         settings.hasCaptions = captions ?? true
@@ -625,7 +627,7 @@ struct ExportCommand: ParsableCommand, ValidatedCommand {
         if warns, let needed = fitted.overlongLength, let target = settings.length {
             let seconds: Int = (needed + 999_999) / 1_000_000
             let wanted = RaftSim.Duration(microseconds: Microseconds(target))
-            printError(say("cli.export.overlong", ["seconds": seconds, "length": wanted]))
+            printError(say("cli.export.overlong", "seconds" => seconds, "length" => wanted))
         }
         return fitted
     }

@@ -1,3 +1,5 @@
+import Localization
+import Narrators
 import Platform
 
 /// What an output of `raftarium export` is. `traits` is the one place that describes each.
@@ -85,6 +87,6 @@ enum ExportFormat: CaseIterable {
         guard Self.pictureSuffixes.contains(suffix), suffix != own else { return nil }
         return say(
             "cli.export.misnamed",
-            ["option": traits.option, "file": path, "format": suffix.uppercased()])
+            "option" => traits.option, "file" => path, "format" => suffix.uppercased())
     }
 }

@@ -1,3 +1,6 @@
+import Localization
+import Narrators
+
 /// An option of `raftarium export` that only some outputs use. It is refused if none of them is
 /// requested, because the user would otherwise publish something else than they asked for.
 enum ExportOption: String, CaseIterable {
@@ -47,17 +50,17 @@ enum ExportOption: String, CaseIterable {
     /// - Returns: the error message if none of these outputs uses the option.
     func refusal(for outputs: [ExportFormat], hasLadder: Bool) -> String? {
         if self == .detail, !hasLadder {
-            return say("cli.export.unusedOption", ["option": spelling, "outputs": "--ladder"])
+            return say("cli.export.unusedOption", "option" => spelling, "outputs" => "--ladder")
         }
         let formats: Set<ExportFormat> = formats(hasLadder: hasLadder)
         let users: Set<ExportFormat> = formats.intersection(outputs)
         if users.isEmpty {
             let names: String = Self.options(for: formats)
-            return say("cli.export.unusedOption", ["option": spelling, "outputs": names])
+            return say("cli.export.unusedOption", "option" => spelling, "outputs" => names)
         }
         let areAllLadders: Bool = hasLadder && users.isSubset(of: [.svg, .png])
         guard areAllLadders, isOnlyForScreen else { return nil }
-        return say("cli.export.notForLadder", ["option": spelling])
+        return say("cli.export.notForLadder", "option" => spelling)
     }
 
     private static func options(for formats: Set<ExportFormat>) -> String {

@@ -1,6 +1,7 @@
 import ContentLibrary
 import Exports
 import Localization
+import Narrators
 import Platform
 import RaftSim
 import TerminalUI
@@ -34,7 +35,7 @@ struct SiteExport {
         try SignedFiles.save(files.map { (path(of: $0.name), $0.text) }, creating: folder)
         if engine == nil { printError(say("cli.export.siteForReading")) }
         if isatty(STDERR_FILENO) == 1 {
-            printError(say("cli.export.wroteSite", ["file": path(of: Site.indexName)]))
+            printError(say("cli.export.wroteSite", "file" => path(of: Site.indexName)))
         }
     }
 
@@ -81,7 +82,7 @@ struct SiteExport {
                 script.captioned(script.whole).script, name: String(name),
                 lesson: source.lessonName, section: section)
         } catch ExportError.tooLong(let limit) {
-            throw reportError("\(source.name): \(say("site.tooLong", ["limit": limit]))")
+            throw reportError("\(source.name): \(say("site.tooLong", "limit" => limit))")
         } catch let error as ExportError {
             throw reportError("\(source.name): \(ExportErrorFormatter(l10n).message(error))")
         }

@@ -1,4 +1,6 @@
 import ArgumentParser
+import Localization
+import Narrators
 import RaftSim
 import RaftTrials
 
@@ -17,7 +19,7 @@ extension FuzzCommand {
             setup: history.world.setup, journal: history.journal, end: history.world.now,
             bugs: bug)
         guard !sweep.points.isEmpty else {
-            throw reportError(say("cli.fuzz.noWrites", ["file": file]))
+            throw reportError(say("cli.fuzz.noWrites", "file" => file))
         }
         let outcomes = ParallelExecutor.threads().mapUntilInterrupted(jobs: sweep.points.count) {
             sweep.run(sweep.points[$0])
@@ -33,7 +35,7 @@ extension FuzzCommand {
         let acknowledged = outcomes.map(\.acknowledged)
         let range = say(
             "cli.fuzz.aRun",
-            ["least": acknowledged.min() ?? 0, "most": acknowledged.max() ?? 0])
+            "least" => acknowledged.min() ?? 0, "most" => acknowledged.max() ?? 0)
         let nodes = Set(outcomes.map(\.point.node)).sorted()
         var rows: [(String, any CustomStringConvertible)] = [
             (say("cli.fuzz.rowOperations"), sweep.operations),
@@ -42,7 +44,7 @@ extension FuzzCommand {
         ]
         for node in nodes {
             let count = outcomes.count { $0.point.node == node }
-            rows.append(("  " + say("cli.fuzz.rowAtNode", ["node": node]), count))
+            rows.append(("  " + say("cli.fuzz.rowAtNode", "node" => node), count))
         }
         rows.append((say("cli.fuzz.rowAcknowledged"), range))
         rows.append((say("cli.fuzz.rowFailures"), failures.count))

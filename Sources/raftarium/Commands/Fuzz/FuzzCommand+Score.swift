@@ -1,5 +1,7 @@
 import ArgumentParser
 import Dispatch
+import Localization
+import Narrators
 import RaftSim
 import RaftTrials
 import Synchronization
@@ -23,7 +25,7 @@ extension FuzzCommand {
                 if clean.hasFailed { falseAlarms.withLock { $0.append(clean) } }
             }
             let count = done.add(1, ordering: .relaxed).newValue
-            showProgress(say("cli.fuzz.scored", count: count, ["all": bugs.count]))
+            showProgress(say("cli.fuzz.scored", count: count, "all" => bugs.count))
         }
         showProgress(nil)
         let outcomes = found.withLock { $0 }
@@ -38,7 +40,7 @@ extension FuzzCommand {
         for alarm in alarms {
             guard let failure = alarm.failure else { continue }
             let reason = sentence(failure)
-            printError(say("cli.fuzz.seedFailed", ["seed": alarm.seed, "reason": reason]))
+            printError(say("cli.fuzz.seedFailed", "seed" => alarm.seed, "reason" => reason))
         }
         if outcomes.count < bugs.count || !alarms.isEmpty { throw ExitCode(1) }
     }

@@ -1,5 +1,7 @@
 import ArgumentParser
 import ContentLibrary
+import Localization
+import Narrators
 import Platform
 import RaftSim
 import RaftTrials
@@ -19,7 +21,7 @@ extension FuzzCommand {
         while totals.texts < options.count ?? .max, !Interruption.isRequested {
             let seconds = Double(realMicroseconds() - start) / 1e6
             if let limit = options.timeLimit, seconds >= Double(limit) { break }
-            TrapReporter.set("fuzz: " + say("cli.fuzz.textTraps", ["seed": seed]) + "\n")
+            TrapReporter.set("fuzz: " + say("cli.fuzz.textTraps", "seed" => seed) + "\n")
             if print { printOut(Quoting.quoted(fuzz.text(seed: seed))) }
             let outcome = fuzz.run(seed: seed)
             totals.add(outcome)
@@ -71,11 +73,11 @@ struct ScriptFuzzOptions: ParsableArguments, ValidatedCommand {
 
     /// Refuses any that was given, for a run without `--texts`.
     func rejectAll() throws {
-        try reject(say("cli.fuzz.needsTexts", ["option": "--seed"]), if: seed != nil)
-        try reject(say("cli.fuzz.needsTexts", ["option": "--seconds"]), if: seconds != nil)
-        try reject(say("cli.fuzz.needsTexts", ["option": "--count"]), if: count != nil)
+        try reject(say("cli.fuzz.needsTexts", "option" => "--seed"), if: seed != nil)
+        try reject(say("cli.fuzz.needsTexts", "option" => "--seconds"), if: seconds != nil)
+        try reject(say("cli.fuzz.needsTexts", "option" => "--count"), if: count != nil)
         if let file = files.first {
-            throw ValidationError(say("cli.fuzz.unusedFile", ["file": file]))
+            throw ValidationError(say("cli.fuzz.unusedFile", "file" => file))
         }
     }
 }
@@ -95,7 +97,7 @@ private struct ScriptFuzzTotals {
     }
 
     var progress: String {
-        say("cli.fuzz.textProgress", count: texts, ["parsed": parsed, "failed": failures])
+        say("cli.fuzz.textProgress", count: texts, "parsed" => parsed, "failed" => failures)
     }
 }
 

@@ -1,4 +1,6 @@
 import ArgumentParser
+import Localization
+import Narrators
 import Platform
 import RaftSim
 import RaftTrials
@@ -69,7 +71,7 @@ struct FuzzCommand: ParsableCommand, ValidatedCommand {
             say("cli.fuzz.badNodes"), if: nodes != "any" && !(1...9).contains(nodeCount ?? 0))
         try check("--events", events, in: 0...Int.max)
         if let absent = bug.first(where: { !Options(rules: rules).allows($0) }) {
-            throw ValidationError(say("failure.noMechanism", ["bug": absent.name]))
+            throw ValidationError(say("failure.noMechanism", "bug" => absent.name))
         }
         try rejectUnusedOptions()
     }
@@ -88,7 +90,8 @@ struct FuzzCommand: ParsableCommand, ValidatedCommand {
         guard let mode = modes.first else { return }
         let others: [String] = modes.dropFirst().map { $0.name } + givenOptions
         if let unused = others.first(where: { !mode.uses.contains($0) }) {
-            throw ValidationError(say("cli.fuzz.notInMode", ["option": unused, "mode": mode.name]))
+            throw ValidationError(
+                say("cli.fuzz.notInMode", "option" => unused, "mode" => mode.name))
         }
     }
 
@@ -135,7 +138,7 @@ struct FuzzCommand: ParsableCommand, ValidatedCommand {
             }
             next += UInt64(count)
             showProgress(
-                say("cli.fuzz.progress", count: totals.seeds, ["failed": totals.failures.count]))
+                say("cli.fuzz.progress", count: totals.seeds, "failed" => totals.failures.count))
         }
         showProgress(nil)
         let seconds = Double(realMicroseconds() - start) / 1e6
@@ -151,7 +154,7 @@ struct FuzzCommand: ParsableCommand, ValidatedCommand {
         let tests = ClusterTest.table.filter { name == "all" || $0.name == name }
         guard !tests.isEmpty else {
             let names = ClusterTest.table.map(\.name).joined(separator: " ")
-            throw reportError(say("cli.fuzz.noSuchTest", ["name": name, "names": names]))
+            throw reportError(say("cli.fuzz.noSuchTest", "name" => name, "names" => names))
         }
         var hasFailed = false
         for test in tests {
@@ -160,17 +163,15 @@ struct FuzzCommand: ParsableCommand, ValidatedCommand {
                 let outcome = test.run(seed: seed, at: .full, bugs: bug)
                 hasFailed = hasFailed || outcome.failure != nil
                 let failed = outcome.failure.map {
-                    say("cli.fuzz.testFailed", ["reason": sentence($0)])
+                    say("cli.fuzz.testFailed", "reason" => sentence($0))
                 }
                 let end = failed ?? say("cli.fuzz.testHeld")
                 printOut(
                     say(
                         "cli.fuzz.test",
-                        [
-                            "name": test.name, "seed": seed, "end": end,
-                            "answers": outcome.answered, "retries": outcome.retried,
-                            "snapshots": outcome.snapshots, "steps": outcome.steps,
-                        ]))
+                        "name" => test.name, "seed" => seed, "end" => end,
+                        "answers" => outcome.answered, "retries" => outcome.retried,
+                        "snapshots" => outcome.snapshots, "steps" => outcome.steps))
             }
         }
         if hasFailed { throw ExitCode(1) }
@@ -203,14 +204,14 @@ struct FuzzCommand: ParsableCommand, ValidatedCommand {
             (say("cli.fuzz.rowFailures"), totals.failures.count),
         ])
         for seed in totals.leaderless {
-            printOut("  " + say("cli.fuzz.leaderless", ["seed": seed]))
+            printOut("  " + say("cli.fuzz.leaderless", "seed" => seed))
         }
         for seed in totals.withStaleLeader {
-            printOut("  " + say("cli.fuzz.staleLeader", ["seed": seed]))
+            printOut("  " + say("cli.fuzz.staleLeader", "seed" => seed))
         }
         for failure in totals.failures.prefix(20) {
             let reason = sentence(failure.reason)
-            printOut("  " + say("cli.fuzz.seedFailed", ["seed": failure.seed, "reason": reason]))
+            printOut("  " + say("cli.fuzz.seedFailed", "seed" => failure.seed, "reason" => reason))
             let bugs = bug.map { " --bug \($0.name)" }.joined()
             let size = (nodes == "5" ? "" : " --nodes \(nodes)") + (members ? " --members" : "")
             let preset =

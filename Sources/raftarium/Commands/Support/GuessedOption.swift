@@ -1,3 +1,5 @@
+import Localization
+import Narrators
 import RaftSim
 
 /// Names what works in place of an option that the UI doesn't have.
@@ -18,11 +20,11 @@ enum GuessedOption {
         case "speed", "fast", "slow": return say("cli.guess.speed")
         case "no-color", "no-colors", "no-colour", "nocolor", "mono":
             return say("cli.guess.noColor")
-        case "light", "dark": return say("cli.guess.theme", ["kind": name])
+        case "light", "dark": return say("cli.guess.theme", "kind" => name)
         case "lesson", "lessons": return say("cli.guess.lessons")
         case _ where Raftarium.commandNames.contains(name):
-            return say("cli.guess.subcommand", ["name": name])
-        default: return OptionRow.named(name).map { say("cli.guess.option", ["name": $0.name]) }
+            return say("cli.guess.subcommand", "name" => name)
+        default: return OptionRow.named(name).map { say("cli.guess.option", "name" => $0.name) }
         }
     }
 }

@@ -1,4 +1,5 @@
 import Localization
+import Narrators
 import TerminalUI
 
 /// Suggests what the user may have meant by a name that does not exist.
@@ -10,8 +11,8 @@ enum NameSuggestion {
         guard let last = found.last else { return nil }
         let others = found.dropLast().joined(separator: ", ")
         return others.isEmpty
-            ? say("cli.suggestion.one", ["name": last])
-            : say("cli.suggestion.several", ["names": others, "last": last])
+            ? say("cli.suggestion.one", "name" => last)
+            : say("cli.suggestion.several", "names" => others, "last" => last)
     }
 
     static func candidates(_ name: String, among names: [String]) -> [String] {

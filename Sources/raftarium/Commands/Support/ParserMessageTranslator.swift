@@ -1,4 +1,5 @@
 import Localization
+import Narrators
 import TerminalUI
 
 /// Translates the argument parser's messages, which are English only, into the user's language.
@@ -44,7 +45,7 @@ struct ParserMessageTranslator {
     {
         catalog.say(
             .member(message.rawValue, of: "cli.parser"),
-            ["text": found[0], "name": found[1], "value": found[2]])
+            "text" => found[0], "name" => found[1], "value" => found[2])
     }
 }
 

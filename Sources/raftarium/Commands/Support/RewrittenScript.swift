@@ -1,4 +1,6 @@
 import ContentLibrary
+import Localization
+import Narrators
 import RaftSim
 
 /// What `tidy` and `trim` print: a script that was made from another one.
@@ -23,7 +25,7 @@ struct RewrittenScript {
         guard let script = try? source.export(walkthrough, in: l10n.catalog) else { return }
         for (branch, captions) in script.captionsOnOtherBranches {
             let line: Command = .branch(.switchBranch(branch))
-            let heading = say("cli.tidy.otherBranch", count: captions.count, ["line": line])
+            let heading = say("cli.tidy.otherBranch", count: captions.count, "line" => line)
             printError("\(source.name): \(heading)")
             for caption in captions { printError("  " + caption) }
         }

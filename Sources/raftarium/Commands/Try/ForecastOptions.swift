@@ -1,6 +1,8 @@
 import ArgumentParser
 import Forecasts
+import Localization
 import LogReports
+import Narrators
 import Platform
 
 /// The options that `explain` and `try` share.
@@ -22,7 +24,7 @@ struct ForecastOptions: ParsableArguments {
     /// Refuses to overwrite an existing file: it may be a log, or a lesson that someone has edited.
     func validate() throws {
         guard let lesson, FileManager.default.fileExists(atPath: lesson) else { return }
-        throw ValidationError(say("cli.try.exists", ["file": lesson]))
+        throw ValidationError(say("cli.try.exists", "file" => lesson))
     }
 
     /// Saves the lesson, if one is asked for.
@@ -33,6 +35,6 @@ struct ForecastOptions: ParsableArguments {
         }
         if lesson == "-" { return printScript(text) }
         try OutputFile.create(lesson, with: text)
-        printError(say("cli.try.saved", ["file": lesson]))
+        printError(say("cli.try.saved", "file" => lesson))
     }
 }

@@ -1,6 +1,8 @@
 import ArgumentParser
 import Forecasts
+import Localization
 import LogReports
+import Narrators
 
 /// `raftarium try`: compares settings under hypothetical failures.
 struct TryCommand: ParsableCommand, ValidatedCommand {
@@ -70,10 +72,10 @@ struct TryCommand: ParsableCommand, ValidatedCommand {
                     != nil
             }
             guard isValid(before: "=") else {
-                throw ValidationError(say("cli.try.badTrouble", ["text": text]))
+                throw ValidationError(say("cli.try.badTrouble", "text" => text))
             }
             throw ValidationError(
-                say(isValid(before: "x") ? "cli.try.badRepeats" : "cli.try.badTime", ["text": text])
+                say(isValid(before: "x") ? "cli.try.badRepeats" : "cli.try.badTime", "text" => text)
             )
         }
     }

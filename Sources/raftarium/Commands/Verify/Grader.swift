@@ -1,3 +1,4 @@
+import Localization
 import Narrators
 import RaftSim
 import Visualizer
@@ -32,7 +33,7 @@ struct Grader {
         // unless the exercise names a later one.
         let engine = max(source.session.engine, exercise.session.namedEngine ?? .first)
         guard let run = runs[engine] ?? (try? Exercise(exercise.running(on: engine))) else {
-            let note: String = say("cli.grade.otherEngine", ["engine": engine.rawValue])
+            let note: String = say("cli.grade.otherEngine", "engine" => engine.rawValue)
             return [Row(file: source.name, note: note)]
         }
         runs[engine] = run
@@ -46,7 +47,7 @@ struct Grader {
             engine.isOutdated(under: source.session.plan?.options.rules ?? .default)
         else { return row }
         var row = row
-        row.note += "; " + say("cli.verify.engine", ["engine": engine.rawValue])
+        row.note += "; " + say("cli.verify.engine", "engine" => engine.rawValue)
         return row
     }
 
@@ -87,7 +88,7 @@ struct Grader {
             row.actions = "\(reached.inputs)"
             row.time = "\(reached.time)"
             if reached.branch != History.firstName {
-                row.note = say("cli.grade.onBranch", ["goal": row.note, "branch": reached.branch])
+                row.note = say("cli.grade.onBranch", "goal" => row.note, "branch" => reached.branch)
             }
             row.note += attempt.remarks(besides: nil)
             return row
@@ -103,16 +104,16 @@ struct Grader {
             shortfall.parts.count == 1 ? shortfall.parts[0] : .and(shortfall.parts)
         let part: String = l10n.nodeNames.displaying("\(missing)", as: .condition)
         let found: String = ErrorFormatter(l10n).list(shortfall.found)
-        return "; " + say("cli.grade.missing", ["part": part, "found": found])
+        return "; " + say("cli.grade.missing", "part" => part, "found" => found)
     }
 
     private func reason(for objection: Goal.Objection?, _ attempt: Attempt, goal: String) -> String
     {
         switch objection {
-        case nil where !attempt.hasActions: say("cli.grade.noAction", ["goal": goal])
-        case nil: say("cli.grade.never", ["goal": goal])
-        case .late(let time): say("cli.grade.late", ["goal": goal, "time": "\(time)"])
-        case .foul(let foul): say("cli.grade.foul", ["goal": goal, "reason": l10n.reason(foul)])
+        case nil where !attempt.hasActions: say("cli.grade.noAction", "goal" => goal)
+        case nil: say("cli.grade.never", "goal" => goal)
+        case .late(let time): say("cli.grade.late", "goal" => goal, "time" => "\(time)")
+        case .foul(let foul): say("cli.grade.foul", "goal" => goal, "reason" => l10n.reason(foul))
         }
     }
 }

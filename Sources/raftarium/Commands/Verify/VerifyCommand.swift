@@ -1,5 +1,6 @@
 import ArgumentParser
 import ContentLibrary
+import Localization
 import Narrators
 import Platform
 import RaftSim
@@ -66,19 +67,19 @@ struct VerifyCommand: ParsableCommand, ValidatedCommand {
         }
         guard undetected.isEmpty else {
             for bug in undetected {
-                printOut(failed(source.name, say("cli.verify.nothingFails", ["bug": bug.name])))
+                printOut(failed(source.name, say("cli.verify.nothingFails", "bug" => bug.name)))
             }
             return false
         }
         let (name, summary) = (source.name, summary(of: walkthrough))
-        printOut(say("cli.verify.ok", ["name": name, "summary": summary]))
+        printOut(say("cli.verify.ok", "name" => name, "summary" => summary))
         printRefusals(of: walkthrough, in: name)
         for note in walkthrough.runner.excusedExpectations(in: name) { printOut("       " + note) }
         return true
     }
 
     private func failed(_ location: String, _ reason: String) -> String {
-        say("cli.verify.failed", ["place": location, "reason": reason])
+        say("cli.verify.failed", "place" => location, "reason" => reason)
     }
 
     /// The most refusals that are printed for one script.
@@ -91,7 +92,8 @@ struct VerifyCommand: ParsableCommand, ValidatedCommand {
             let reason = ErrorFormatter(l10n).message(refused.reason)
             printOut(
                 say(
-                    "cli.verify.refused", ["place": location, "command": command, "reason": reason])
+                    "cli.verify.refused", "place" => location, "command" => command,
+                    "reason" => reason)
             )
         }
         let rest = walkthrough.refusals.count - VerifyCommand.maxRefusals
@@ -108,18 +110,18 @@ struct VerifyCommand: ParsableCommand, ValidatedCommand {
         func count(_ name: String, _ text: (Int) -> String) {
             let (all, skipped) = (names.count { $0 == name }, unchecked.count { $0 == name })
             if all > skipped { parts.append(text(all - skipped)) }
-            if skipped > 0 { parts.append(say("cli.verify.notChecked", ["what": text(skipped)])) }
+            if skipped > 0 { parts.append(say("cli.verify.notChecked", "what" => text(skipped))) }
         }
         count("expect") { say("cli.verify.expectations", count: $0) }
         count("check") { say("cli.verify.digests", count: $0) }
         if let setup = walkthrough.runner.history?.world.setup, setup.isOnEarlierEngine {
-            parts.append(say("cli.verify.engine", ["engine": setup.engine.rawValue]))
+            parts.append(say("cli.verify.engine", "engine" => setup.engine.rawValue))
         }
         let marks = walkthrough.runner.marks.count
         if marks > 0 { parts.append(say("cli.verify.marks", count: marks)) }
         if !walkthrough.teaches.isEmpty {
             let bugs = walkthrough.teaches.map(\.name).joined(separator: ", ")
-            parts.append(say("cli.verify.failsWith", ["bugs": bugs]))
+            parts.append(say("cli.verify.failsWith", "bugs" => bugs))
         }
         return parts.joined(separator: ", ")
     }

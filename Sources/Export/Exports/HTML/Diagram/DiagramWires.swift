@@ -1,3 +1,4 @@
+import Localization
 import Narrators
 import RaftSim
 import Scenes
@@ -115,7 +116,7 @@ struct DiagramWires {
         return links.map { from, to in
             let isMutual: Bool = network[to, from].isCut
             let labels: [String] = scene.forms(
-                isMutual ? "wire.cutBothWays" : "wire.cutOneWay", ["from": from, "to": to])
+                isMutual ? "wire.cutBothWays" : "wire.cutOneWay", "from" => from, "to" => to)
             return (from, to, isMutual, labels)
         }
     }

@@ -1,3 +1,4 @@
+import Localization
 import Narrators
 import RaftSim
 import Scenes
@@ -122,12 +123,12 @@ struct DiagramHeadline {
             return l10n.say(leaders.isEmpty ? "page.nobody" : "page.noCurrentLeader")
         }
         if let stale = leaders.first(where: \.isDeposed) {
-            return l10n.say("page.leadsToo", ["node": current, "other": stale.id])
+            return l10n.say("page.leadsToo", "node" => current, "other" => stale.id)
         }
         // After a violation, one term can have several leaders.
         let term: String = world.currentTerm.map { "\($0)" } ?? "?"
         let clauses: [String] = leaders.map {
-            l10n.say("page.leads", ["node": $0.id, "term": term])
+            l10n.say("page.leads", "node" => $0.id, "term" => term)
         }
         return l10n.typeset(clauses.joined(separator: "; "))
     }
@@ -135,14 +136,12 @@ struct DiagramHeadline {
     private static func majority(of quorum: Quorum, _ l10n: Localizer) -> String {
         let new = quorum.incoming
         guard let old = quorum.outgoing else {
-            return l10n.say("rows.majority", ["needed": new.needed, "voters": new.voters.count])
+            return l10n.say("rows.majority", "needed" => new.needed, "voters" => new.voters.count)
         }
         return l10n.say(
             "rows.twoMajorities",
-            [
-                "old": old.needed, "oldVoters": old.voters.count, "new": new.needed,
-                "newVoters": new.voters.count,
-            ])
+            "old" => old.needed, "oldVoters" => old.voters.count, "new" => new.needed,
+            "newVoters" => new.voters.count)
     }
 }
 

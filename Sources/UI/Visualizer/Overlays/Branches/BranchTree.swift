@@ -1,4 +1,5 @@
 import Debugger
+import Localization
 import Narrators
 import RaftSim
 import TerminalUI
@@ -20,7 +21,7 @@ struct BranchTree: KeyedOverlay {
 
     mutating func handle(_ key: Key, in model: Model) -> [Effect]? {
         let branch = selectedBranch(in: model.history)
-        let ids: [BranchID] = BranchRow.all(model.history).map(\.id)
+        let ids: [BranchID] = BranchRow.all(model.history).map { $0.id }
         let index = ids.firstIndex(of: branch.id) ?? 0
         let above = ids[max(index - 1, 0)]
         let isWarned: Bool = warned.take() == branch.id
@@ -43,7 +44,7 @@ struct BranchTree: KeyedOverlay {
     }
 
     func reject(_ key: Key, _ l10n: Localizer) -> [Effect] {
-        [.show(.error(l10n.say("notice.noSuchKeyInBranches", ["name": key.name])))]
+        [.show(.error(l10n.say("notice.noSuchKeyInBranches", "name" => key.name)))]
     }
 
     func render(_ model: Model, in screen: Rect, on buffer: inout ScreenBuffer) {
@@ -59,7 +60,7 @@ struct BranchTree: KeyedOverlay {
 
     private func go(to branch: Branch, in model: Model) -> Effect {
         guard branch.id != model.history.current else {
-            return .show(Notice(model.l10n.say("notice.thisBranchAlready", ["name": branch.name])))
+            return .show(Notice(model.l10n.say("notice.thisBranchAlready", "name" => branch.name)))
         }
         return .jump(to: Place(branch: branch.id, moves: branch.tip.moves))
     }
@@ -70,11 +71,11 @@ struct BranchTree: KeyedOverlay {
         if items.contains(where: { $0.place.branch == branch.id }) {
             let key = model.l10n.key(.present)
             return .show(
-                .error(model.l10n.say("notice.toldBranch", ["name": branch.name, "key": key])))
+                .error(model.l10n.say("notice.toldBranch", "name" => branch.name, "key" => key)))
         }
         guard !isWarned, hasOwnText(branch, in: model) else { return .prune(branch: branch.name) }
         warned = branch.id
-        return .show(.error(model.l10n.say("notice.wouldPruneCaptions", ["name": branch.name])))
+        return .show(.error(model.l10n.say("notice.wouldPruneCaptions", "name" => branch.name)))
     }
 
     /// Whether a caption, a question or a mark exists only on this branch.
@@ -85,7 +86,7 @@ struct BranchTree: KeyedOverlay {
         let written: [Narrated] = model.runner.narration.filter {
             $0.narration.removableText != nil
         }
-        let elsewhere = Set(written.filter { !isOnBranch($0) }.map(\.narration))
+        let elsewhere = Set(written.filter { !isOnBranch($0) }.map { $0.narration })
         let canBePruned: Bool = branch.parent != nil && branch.id != model.history.current
         return canBePruned && written.contains { !elsewhere.contains($0.narration) }
     }

@@ -1,3 +1,4 @@
+import Localization
 import Narrators
 import NodeTable
 import RaftSim
@@ -42,7 +43,7 @@ struct ComparedNodes: ModelLocalizing {
         return BranchComparison.differences(newest[0], newest[1]).compactMap { difference in
             guard case .value(let key) = difference.subject else { return nil }
             guard case .data(let value?) = difference.one else {
-                return say("comparison.notSet", ["key": key])
+                return say("comparison.notSet", "key" => key)
             }
             return CommandFormatter(l10n).pair(Array(key.utf8), value)
         }.joined(separator: ", ")

@@ -24,7 +24,7 @@ struct ComparisonClaims: Sendable {
                 }
             (fates, leader) = (run.summary.fates, run.end.currentLeader)
             hasMajority = leader.map(run.end.reachesMajority) ?? false
-            wins = run.summary.decisions.map(\.decision).filter {
+            wins = run.summary.decisions.map { $0.decision }.filter {
                 if case .wins = $0 { true } else { false }
             }
             nodes = run.end.states.map { "\($0.isUp) \($0.term ?? 0) \($0.log?.lastDigest ?? 0)" }
@@ -58,13 +58,13 @@ struct ComparisonClaims: Sendable {
         let (one, other) = (Outcome(runs[0]), Outcome(runs[1]))
         (self.one, self.other) = (one, other)
         var seen: Set<String> = []
-        let names = runs.flatMap(\.summary.writes).map(\.name).filter {
+        let names = runs.flatMap { $0.summary.writes }.map { $0.name }.filter {
             one.fate(of: $0) != other.fate(of: $0) && seen.insert($0).inserted
         }
         let isMajor = { [one.fate(of: $0), other.fate(of: $0)].contains(.committed(times: 1)) }
         writes = names.filter(isMajor) + names.filter { !isMajor($0) }
-        let made = runs.map(\.summary.decisions)
-        let sets = made.map { Set($0.map(\.decision)) }
+        let made = runs.map { $0.summary.decisions }
+        let sets = made.map { Set($0.map { $0.decision }) }
         departures = [0, 1].map { side in made[side].first { !sets[1 - side].contains($0.decision) }
         }
         for side in [0, 1] where writes.isEmpty {
@@ -82,7 +82,7 @@ struct ComparisonClaims: Sendable {
         }
         aspects = Aspect.allCases.filter { !areAlike(one, other, in: $0) }
         // The lesser aspects follow from the others.
-        if aspects.first == .violation, runs.contains(where: \.end.verdict.isStopped) {
+        if aspects.first == .violation, runs.contains(where: { $0.end.verdict.isStopped }) {
             aspects = [.violation]
         }
         if aspects.contains(.leader) { aspects.removeAll { $0 == .elections } }

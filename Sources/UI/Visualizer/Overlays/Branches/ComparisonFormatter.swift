@@ -1,4 +1,5 @@
 import Debugger
+import Localization
 import Narrators
 import RaftSim
 
@@ -16,10 +17,8 @@ package struct ComparisonFormatter: Localizing {
         func line(_ node: NodeID, _ subject: String, _ first: String, _ second: String) -> String {
             say(
                 "comparison.detail",
-                [
-                    "node": node, "subject": subject, "one": sides.one.name, "first": first,
-                    "other": sides.other.name, "second": second,
-                ])
+                "node" => node, "subject" => subject, "one" => sides.one.name, "first" => first,
+                "other" => sides.other.name, "second" => second)
         }
         var lines = sides.differences.map {
             line($0.node, subject($0.subject), value($0.one), value($0.other))
@@ -35,7 +34,7 @@ package struct ComparisonFormatter: Localizing {
     /// The latest event of a side, or that the side has ended.
     package func latest(_ run: ComparedRun, at time: VirtualTime) -> String {
         let end = run.history.branch.tip.time
-        guard time <= end else { return say("comparison.endedBefore", ["time": l10n.time(end)]) }
+        guard time <= end else { return say("comparison.endedBefore", "time" => l10n.time(end)) }
         return run.latest.map { sentence($0.event) } ?? say("comparison.nothingYet")
     }
 
@@ -84,7 +83,7 @@ package struct ComparisonFormatter: Localizing {
         case .data(nil): say("comparison.none")
         case .data(let bytes?):
             bytes.count > 64
-                ? say("comparison.bytes", ["count": bytes.count])
+                ? say("comparison.bytes", "count" => bytes.count)
                 : l10n.text(bytes)
         }
     }
@@ -97,8 +96,8 @@ package struct ComparisonFormatter: Localizing {
         case .commit: say("comparison.commit")
         case .applied: say("comparison.applied")
         case .last: say("comparison.lastEntry")
-        case .logsPart(let index): say("comparison.logsPartBehind", ["index": index])
-        case .value(let key): say("comparison.valueOf", ["key": l10n.text(Array(key.utf8))])
+        case .logsPart(let index): say("comparison.logsPartBehind", "index" => index)
+        case .value(let key): say("comparison.valueOf", "key" => l10n.text(Array(key.utf8)))
         }
     }
 }

@@ -59,12 +59,12 @@ package struct ComparisonViewModel: Sendable {
     }
 
     private mutating func findChange(isChild: Bool) {
-        let all = runs.map(\.summary.actions)
+        let all = runs.map { $0.summary.actions }
         let own = [0, 1].map { side in
             var others = Dictionary(grouping: all[1 - side], by: Occurrence.init)
             return all[side].filter { others[Occurrence($0)]?.popLast() == nil }
         }
-        guard let time = own.compactMap(\.first?.time).min() else { return }
+        guard let time = own.compactMap({ $0.first?.time }).min() else { return }
         change = (time, own.map { $0.first?.time == time ? $0.first?.action : nil })
         if isChild, own.allSatisfy({ $0.count <= 1 && $0.first?.time ?? time == time }) {
             edit = BranchEdit(old: own[1].first?.action.resolved, new: own[0].first?.action.given)
@@ -76,10 +76,8 @@ package struct ComparisonViewModel: Sendable {
             .map {
                 l10n.say(
                     "whatIf.onlyOn",
-                    [
-                        "time": l10n.time($0.time), "line": l10n.quoted($0.action.given),
-                        "name": other.name,
-                    ])
+                    "time" => l10n.time($0.time), "line" => l10n.quoted($0.action.given),
+                    "name" => other.name)
             }
         }
     }
@@ -120,7 +118,7 @@ package struct ComparisonViewModel: Sendable {
     package mutating func stepForward() -> Bool {
         if time < span.upperBound {
             let times = runs.compactMap { $0.summary.story.first { $0.event.time > time } }
-            go(to: times.map(\.event.time).min() ?? .end)
+            go(to: times.map { $0.event.time }.min() ?? .end)
             return true
         }
         var next = VirtualTime.end
@@ -129,7 +127,7 @@ package struct ComparisonViewModel: Sendable {
             runs[side].go(to: time)
             let history = runs[side].history
             history.forecast(limit: history.tipMoves - history.moves) { events in
-                if let event = events.first(where: \.news.isHighlight) {
+                if let event = events.first(where: { $0.news.isHighlight }) {
                     next = min(next, event.time)
                 }
                 return events.first?.time ?? .start < next
@@ -152,7 +150,7 @@ package struct ComparisonViewModel: Sendable {
     mutating func stepBack() -> Bool {
         guard time > span.lowerBound else { return false }
         let times = runs.compactMap { $0.summary.story.last { $0.event.time < time } }
-        go(to: times.map(\.event.time).max() ?? .start)
+        go(to: times.map { $0.event.time }.max() ?? .start)
         return true
     }
 
@@ -169,26 +167,26 @@ extension History {
     func branchesToCompare(_ names: [String], _ l10n: Localizer) throws(Notice) -> (
         BranchID, BranchID
     ) {
-        let known = branches.map(\.name)
+        let known = branches.map { $0.name }
         if let name = names.last(where: { !known.contains($0) }) {
             let advice = SpellingSuggester.nearest(to: name, among: known).map {
-                l10n.say("comparison.didYouMean", ["value": $0])
+                l10n.say("comparison.didYouMean", "value" => $0)
             }
             throw .error(
-                l10n.say("comparison.thereIsNoBranch", ["name": name])
-                    + (advice ?? l10n.say("comparison.listsThem", ["key": l10n.key(.branchTree)])))
+                l10n.say("comparison.thereIsNoBranch", "name" => name)
+                    + (advice ?? l10n.say("comparison.listsThem", "key" => l10n.key(.branchTree))))
         }
         let ids = names.compactMap { branch(named: $0)?.id }
         guard let other = ids.last ?? branch.parent else {
             guard known.count > 1 else { throw .error(l10n.say("linear.thereIsOneBranch")) }
             throw .error(
-                l10n.say("linear.chooseAnotherBranch", ["list": known.joined(separator: ", ")]))
+                l10n.say("linear.chooseAnotherBranch", "list" => known.joined(separator: ", ")))
         }
         let one = ids.count == 2 ? ids[0] : current
         if one != other { return (one, other) }
         throw .error(
             l10n.say(
                 one == current ? "comparison.isThePresentBranch" : "comparison.namedTwice",
-                ["name": names[0]]))
+                "name" => names[0]))
     }
 }

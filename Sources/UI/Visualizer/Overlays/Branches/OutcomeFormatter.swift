@@ -1,4 +1,5 @@
 import Debugger
+import Localization
 import Narrators
 import RaftSim
 
@@ -17,36 +18,38 @@ package struct OutcomeFormatter: Localizing {
         let (changed, original) = subjects
         guard claims.aspects.allSatisfy({ $0 == .nodes }) else {
             return [(changed, 0), (original, 1)].map {
-                say("comparison.sentence", ["subject": $0, "result": result(of: $1)])
+                say("comparison.sentence", "subject" => $0, "result" => result(of: $1))
             }
         }
         guard let difference else {
-            return [say("comparison.same", ["subject": changed, "result": result(of: 0)]), timing]
+            return [
+                say("comparison.same", "subject" => changed, "result" => result(of: 0)), timing,
+            ]
         }
         return [
-            say("comparison.similar", ["subject": changed, "result": result(of: 0)]), difference,
+            say("comparison.similar", "subject" => changed, "result" => result(of: 0)), difference,
         ]
     }
 
     /// What limits those sentences: a run that has not settled, and differences that may be chance.
     package var caveats: [String] {
         let open = sides.runs.filter { !$0.isSettled }
-        let names = l10n.series(open.map(\.name))
+        let names = l10n.series(open.map { $0.name })
         var lines: [String] = []
         if !open.isEmpty, open.allSatisfy({ $0.end.pace == .manual }) {
-            lines.append(say("pace.unsettled", count: open.count, ["names": names]))
-        } else if !open.isEmpty, open.allSatisfy(\.end.awaitsManualTimeout) {
-            lines.append(say("manual.unsettled", count: open.count, ["names": names]))
+            lines.append(say("pace.unsettled", count: open.count, "names" => names))
+        } else if !open.isEmpty, open.allSatisfy({ $0.end.awaitsManualTimeout }) {
+            lines.append(say("manual.unsettled", count: open.count, "names" => names))
         } else if let run = open.first {
             let isTen =
                 run.end.access != nil && open.allSatisfy { $0.end.now >= $0.tip + $0.patience }
             let (count, time) = (open.count, l10n.time(run.end.now))
             let waited =
                 isTen
-                ? say("comparison.unsettled", count: count, ["names": names])
-                : say("comparison.unsettledAt", count: count, ["names": names, "time": time])
+                ? say("comparison.unsettled", count: count, "names" => names)
+                : say("comparison.unsettledAt", count: count, "names" => names, "time" => time)
             lines.append(
-                run.canGoOn ? waited : say("comparison.endsEarly", count: count, ["names": names]))
+                run.canGoOn ? waited : say("comparison.endsEarly", count: count, "names" => names))
         }
         guard let chance = claims.chance else { return lines + [say("comparison.chanceUnchecked")] }
         guard chance != claims.aspects || chance.contains(.violation) else {
@@ -56,7 +59,7 @@ package struct OutcomeFormatter: Localizing {
             + chance.map {
                 switch $0 {
                 case .violation: say("comparison.chanceViolation")
-                case .writes: say("comparison.chanceWrite", ["write": name(claims.writes[0])])
+                case .writes: say("comparison.chanceWrite", "write" => name(claims.writes[0]))
                 case .leader, .elections, .nodes: say("comparison.chanceLeader")
                 }
             }
@@ -70,7 +73,7 @@ package struct OutcomeFormatter: Localizing {
             marks.append(
                 (
                     time,
-                    lines[side] ?? say("whatIf.without", ["old": andMore(lines[1 - side] ?? "")]),
+                    lines[side] ?? say("whatIf.without", "old" => andMore(lines[1 - side] ?? "")),
                     true
                 ))
         }
@@ -83,33 +86,33 @@ package struct OutcomeFormatter: Localizing {
     private var subjects: (changed: String, original: String) {
         guard let edit = sides.edit else {
             return (
-                say("comparison.on", ["name": sides.one.name]),
-                say("comparison.on", ["name": sides.other.name])
+                say("comparison.on", "name" => sides.one.name),
+                say("comparison.on", "name" => sides.other.name)
             )
         }
         var old = edit.old.map(noun) ?? ""
         if edit.count > 1 {
             old =
                 edit.old?.isPropose == true
-                ? say("comparison.proposals", ["count": edit.count]) : andMore(old)
+                ? say("comparison.proposals", "count" => edit.count) : andMore(old)
         }
         let new = edit.new.map(noun) ?? ""
         let changed: String =
             switch (edit.old, edit.new) {
-            case _ where edit.shift?.direction == .earlier: say("whatIf.withEarlier", ["old": old])
-            case _ where edit.shift?.direction == .later: say("whatIf.withLater", ["old": old])
-            case (_, nil): say("whatIf.without", ["old": old])
-            case (nil, _): say("whatIf.with", ["new": new])
-            default: say("whatIf.with", ["new": say("whatIf.instead", ["new": new, "old": old])])
+            case _ where edit.shift?.direction == .earlier: say("whatIf.withEarlier", "old" => old)
+            case _ where edit.shift?.direction == .later: say("whatIf.withLater", "old" => old)
+            case (_, nil): say("whatIf.without", "old" => old)
+            case (nil, _): say("whatIf.with", "new" => new)
+            default: say("whatIf.with", "new" => say("whatIf.instead", "new" => new, "old" => old))
             }
         return (changed.capitalizedFirst, say("comparison.original"))
     }
 
     private func noun(_ command: ParsedLine) -> String {
         switch command.script {
-        case .isolate(.node(let node)): say("comparison.isolation", ["node": node])
+        case .isolate(.node(let node)): say("comparison.isolation", "node" => node)
         case .crash(.node(let node), nil, false), .crash(.node(let node), 0, false):
-            say("comparison.crash", ["node": node])
+            say("comparison.crash", "node" => node)
         case .partition where sides.edit?.new == nil: say("comparison.partition")
         default: "\"\(name(l10n.quoted(command)))\""
         }
@@ -120,7 +123,7 @@ package struct OutcomeFormatter: Localizing {
     /// Adds how many more actions the edit has removed, if any.
     private func andMore(_ first: String) -> String {
         let more = (sides.edit?.count ?? 1) - 1
-        return more > 0 ? say("comparison.andMore", ["first": first, "more": more]) : first
+        return more > 0 ? say("comparison.andMore", "first" => first, "more" => more) : first
     }
 
     // MARK: One run
@@ -129,12 +132,12 @@ package struct OutcomeFormatter: Localizing {
         let (own, other) = side == 0 ? (claims.one, claims.other) : (claims.other, claims.one)
         let run = sides.runs[side]
         if let name = own.violation, run.end.verdict.isStopped {
-            return say("comparison.stops", ["name": name])
+            return say("comparison.stops", "name" => name)
         }
         var clauses: [String] = []
         if claims.aspects.contains(.violation) {
             clauses.append(
-                own.violation.map { say("comparison.violated", ["name": $0]) }
+                own.violation.map { say("comparison.violated", "name" => $0) }
                     ?? say("comparison.safe"))
         }
         clauses += writes(of: run, own)
@@ -151,12 +154,12 @@ package struct OutcomeFormatter: Localizing {
         var leader = say("comparison.leaderless")
         if let last, let node = own.leader {
             leader =
-                own.wins.contains(last) ? clause(last) : say("comparison.stays", ["node": node])
-            if !own.hasMajority { leader = say("comparison.noMajority", ["clause": leader]) }
+                own.wins.contains(last) ? clause(last) : say("comparison.stays", "node" => node)
+            if !own.hasMajority { leader = say("comparison.noMajority", "clause" => leader) }
         }
         guard !clauses.isEmpty else { return leader }
         return say(
-            "comparison.clauses", ["first": clauses.joined(separator: ", "), "last": leader])
+            "comparison.clauses", "first" => clauses.joined(separator: ", "), "last" => leader)
     }
 
     /// The differing writes, grouped by their fate in this run.
@@ -165,22 +168,22 @@ package struct OutcomeFormatter: Localizing {
             let all = claims.writes.filter { outcome.fate(of: $0) == fate }
             let names =
                 all.count > 3
-                ? [name(all[0]), say("comparison.otherWrites", ["count": all.count - 1])]
+                ? [name(all[0]), say("comparison.otherWrites", "count" => all.count - 1)]
                 : all.map(name)
             let holders = Set(
-                run.summary.writes.filter { $0.name == all[0] }.flatMap(\.arrivals.keys))
+                run.summary.writes.filter { $0.name == all[0] }.flatMap { $0.arrivals.keys })
             let (writes, nodes) = (l10n.series(names), run.end.nodes.count)
-            let committed = say("comparison.isCommitted", count: all.count, ["writes": writes])
+            let committed = say("comparison.isCommitted", count: all.count, "writes" => writes)
             return switch fate {
             case .committed(1): committed
             case .committed(let times):
-                say("comparison.times", ["clause": committed, "times": times])
+                say("comparison.times", "clause" => committed, "times" => times)
             case .lost, .uncommitted:
                 say(
                     fate == .lost ? "comparison.isLost" : "comparison.isUncommitted",
                     count: all.count,
-                    ["writes": writes, "holders": holders.count, "nodes": nodes])
-            case .absent: say("comparison.isAbsent", count: all.count, ["writes": writes])
+                    "writes" => writes, "holders" => holders.count, "nodes" => nodes)
+            case .absent: say("comparison.isAbsent", count: all.count, "writes" => writes)
             }
         }
     }
@@ -194,9 +197,9 @@ package struct OutcomeFormatter: Localizing {
         let candidate = answer.candidate
         let choice = answer.rival == voter ? say("breach.itself") : l10n.name(answer.rival)
         return switch reason {
-        case .logBehind: say("comparison.refusesLog", ["voter": voter, "node": candidate])
+        case .logBehind: say("comparison.refusesLog", "voter" => voter, "node" => candidate)
         case .alreadyVoted:
-            say("comparison.refusesVoted", ["voter": voter, "node": candidate, "vote": choice])
+            say("comparison.refusesVoted", "voter" => voter, "node" => candidate, "vote" => choice)
         case .staleTerm, .knowsLeader: clause(made.decision)
         }
     }
@@ -207,10 +210,10 @@ package struct OutcomeFormatter: Localizing {
         case .votes(let voter, let node, let term, isGranted: true):
             Deed.vote(for: node, term).clause(by: voter, l10n)
         case .votes(let voter, let node, _, isGranted: false):
-            say("comparison.refuses", ["voter": voter, "node": node])
-        case .wins(let node, let term): say("comparison.wins", ["node": node, "term": term])
-        case .commits(let write): say("comparison.isCommitted", count: 1, ["writes": name(write)])
-        case .loses(let write): say("comparison.loses", ["write": name(write)])
+            say("comparison.refuses", "voter" => voter, "node" => node)
+        case .wins(let node, let term): say("comparison.wins", "node" => node, "term" => term)
+        case .commits(let write): say("comparison.isCommitted", count: 1, "writes" => name(write))
+        case .loses(let write): say("comparison.loses", "write" => name(write))
         case .stepsDown(let node, _): Deed.stepDown.clause(by: node, l10n)
         case .violates: say("comparison.violates")
         }
@@ -224,13 +227,13 @@ package struct OutcomeFormatter: Localizing {
             sides.runs.contains { $0.end.nodes.count < run.end.nodes.count }
         }) {
             return say(
-                "comparison.onlyHas", ["name": run.name, "node": NodeID(run.end.nodes.count)])
+                "comparison.onlyHas", "name" => run.name, "node" => NodeID(run.end.nodes.count))
         }
-        let receivers: [NodeSet] = sides.runs.map(\.summary.snapshotReceivers)
+        let receivers: [NodeSet] = sides.runs.map { $0.summary.snapshotReceivers }
         for side in [0, 1] {
             guard let node = receivers[side].first(where: { !receivers[1 - side].contains($0) })
             else { continue }
-            return say("comparison.butSnapshot", ["node": node, "name": sides.runs[side].name])
+            return say("comparison.butSnapshot", "node" => node, "name" => sides.runs[side].name)
         }
         let all = ComparisonViewModel.differences(sides.one.end, sides.other.end)
         let value = all.first {
@@ -243,15 +246,13 @@ package struct OutcomeFormatter: Localizing {
         let (first, second) = (format.value(found.one), format.value(found.other))
         return switch found.subject {
         case .role:
-            say("comparison.butRole", ["node": found.node, "first": first, "second": second])
-        case .last, .logsPart: say("comparison.butLog", ["node": found.node])
+            say("comparison.butRole", "node" => found.node, "first" => first, "second" => second)
+        case .last, .logsPart: say("comparison.butLog", "node" => found.node)
         default:
             say(
                 "comparison.butValue",
-                [
-                    "node": found.node, "subject": format.subject(found.subject), "first": first,
-                    "second": second,
-                ])
+                "node" => found.node, "subject" => format.subject(found.subject), "first" => first,
+                "second" => second)
         }
     }
 
@@ -259,7 +260,7 @@ package struct OutcomeFormatter: Localizing {
         ComparisonViewModel.compactions(sides.one.end, sides.other.end).first.map {
             say(
                 "comparison.butCompacted",
-                ["node": $0.node, "first": $0.one + 1, "second": $0.other + 1])
+                "node" => $0.node, "first" => $0.one + 1, "second" => $0.other + 1)
         }
     }
 
@@ -276,7 +277,7 @@ package struct OutcomeFormatter: Localizing {
                 largest = abs(gain)
                 sentence = say(
                     gain > 0 ? "comparison.sooner" : "comparison.later",
-                    ["node": node, "write": name(new.name), "span": largest / 1_000])
+                    "node" => node, "write" => name(new.name), "span" => largest / 1_000)
             }
         }
         return sentence

@@ -80,9 +80,9 @@ struct RunSummary: Sendable {
 
     /// The fate of each write, by its name.
     var fates: [String: WriteFate] {
-        Dictionary(grouping: writes, by: \.name).mapValues { all in
-            let stamps = all.filter { $0.fate == .committed(times: 1) }.map(\.stamp)
-            let times = stamps.count { $0 == nil } + Set(stamps.compactMap(\.self)).count
+        Dictionary(grouping: writes, by: { $0.name }).mapValues { all in
+            let stamps = all.filter { $0.fate == .committed(times: 1) }.map { $0.stamp }
+            let times = stamps.count { $0 == nil } + Set(stamps.compactMap { $0 }).count
             if times > 0 { return .committed(times: times) }
             return all.allSatisfy { $0.fate == .lost } ? .lost : .uncommitted
         }
@@ -90,7 +90,7 @@ struct RunSummary: Sendable {
 
     /// Reads on up to the cursor of the branch.
     mutating func read(_ branch: History) {
-        for case .request(_, let command) in branch.journal.map(\.input) {
+        for case .request(_, let command) in branch.journal.map({ $0.input }) {
             requests.insert(command.operations)
         }
         var history = branch
@@ -103,10 +103,10 @@ struct RunSummary: Sendable {
             if moves > fork, let action = history.action(atMove: moves) {
                 actions.append((action, action.time ?? history.world.lastStepAt))
             }
-            if let event = events.first(where: \.mayChangeRole) {
+            if let event = events.first(where: { $0.mayChangeRole }) {
                 noteRoles(in: history.world, at: event.time)
             }
-            if moves > fork, let event = events.last(where: \.news.isHighlight) {
+            if moves > fork, let event = events.last(where: { $0.news.isHighlight }) {
                 // An action says more than its first consequences.
                 let action = events.first { $0.news.isHighlight && history.stepCount == steps }
                 story.append(History.FoundEvent(event: action ?? event, moves: moves))

@@ -30,30 +30,28 @@ package struct HelpFormatter: Localizing {
     package func help(about word: String) -> String? {
         var parts: [String] = []
         func example(_ usage: String, _ help: String, _ line: String) -> String {
-            say("help.command.command", ["usage": usage, "help": help, "example": line])
+            say("help.command.command", "usage" => usage, "help" => help, "example" => line)
         }
         if let row = Grammar.row(named: word) {
             let also = row.aliases.joined(separator: ", ")
             let usage =
                 also.isEmpty
-                ? row.usage : say("help.command.also", ["usage": row.usage, "names": also])
+                ? row.usage : say("help.command.also", "usage" => row.usage, "names" => also)
             parts.append(example(usage, help(row), row.example))
         }
         if let row = ConditionRow.table.first(where: { $0.name == word }) {
             parts.append(
                 say(
                     "help.command.condition",
-                    ["usage": row.usage, "help": help(row), "example": row.example]))
+                    "usage" => row.usage, "help" => help(row), "example" => row.example))
         }
         if let row = OptionRow.named(word) {
             parts.append(
                 say(
                     "help.command.option",
-                    [
-                        "option": "\(word)=\(row.defaultText)", "help": help(row),
-                        "values": ParseErrorFormatter(l10n).expected(row.expected),
-                        "default": row.defaultText,
-                    ]))
+                    "option" => "\(word)=\(row.defaultText)", "help" => help(row),
+                    "values" => ParseErrorFormatter(l10n).expected(row.expected),
+                    "default" => row.defaultText))
         }
         if word == Preset.optionName { parts.append(presets) }
         if let command = PromptQuery.screenQuery(named: word) {
@@ -64,7 +62,7 @@ package struct HelpFormatter: Localizing {
 
     private var presets: String {
         let lines = Preset.table.map { preset in
-            let settings = preset.settings.map(\.description).joined(separator: " ")
+            let settings = preset.settings.map { $0.description }.joined(separator: " ")
             return "\(preset.name): \(say(.member(preset.name, of: "preset"))) \(settings)"
         }
         return ([say("help.command.preset")] + lines).joined(separator: "\n")

@@ -113,19 +113,19 @@ package struct HelpReply: Sendable {
         let near = found.dropFirst().filter { $0.score >= first.score * 0.15 }
         // A close match (`isClose`) is followed only by answers and entries of its own kind.
         let others = near.filter { $0.score >= first.score * (first.isClose ? 0.6 : 0.2) }
-            .map(\.entry).filter { $0.kind != .lesson }
+            .map { $0.entry }.filter { $0.kind != .lesson }
             .filter {
                 first.isClose ? [first.entry.kind, .answer].contains($0.kind) : $0.kind.isProse
             }
         let primary = [first.entry] + others.prefix(2)
         let related = Array(others.dropFirst(2).filter { $0.kind == .answer }.prefix(3))
         var parts = primary.map { part($0, index) }
-        let shown = Set(primary.flatMap(\.places).map(\.lesson))
-        let otherLessons: [HelpEntry] = near.map(\.entry).filter {
+        let shown = Set(primary.flatMap { $0.places }.map { $0.lesson })
+        let otherLessons: [HelpEntry] = near.map { $0.entry }.filter {
             $0.kind == .lesson && !shown.contains($0.name)
         }
-        let lessons = otherLessons.flatMap(\.places).prefix(4).map { row($0, index) }
-        let program = near.map(\.entry).filter { !$0.kind.isProse && $0.kind != .symbol }
+        let lessons = otherLessons.flatMap { $0.places }.prefix(4).map { row($0, index) }
+        let program = near.map { $0.entry }.filter { !$0.kind.isProse && $0.kind != .symbol }
             .prefix(4).map(row)
         parts += related.map { .explained($0, []) }
         if !lessons.isEmpty { parts.append(.lessons(lessons)) }
@@ -176,7 +176,7 @@ package struct HelpReply: Sendable {
     /// The reply without its `program` part (keys, commands, …), for use beside a list of those.
     package var withoutProgram: HelpReply {
         var reply = self
-        reply.parts.removeAll(where: \.isProgram)
+        reply.parts.removeAll { $0.isProgram }
         return reply
     }
 }

@@ -30,7 +30,7 @@ package struct HelpReplyFormatter: Localizing {
         var lessons: [HelpReply.Row] = []
         var program: [HelpReplyLine] = []
         // A looked-up request may have several commands, which answer it together.
-        let bestCount: Int = max(1, reply.parts.prefix(while: \.isProgram).count)
+        let bestCount: Int = max(1, reply.parts.prefix { $0.isProgram }.count)
         for part in reply.parts.prefix(bestCount) {
             switch part {
             case .explained(let entry, let rows):
@@ -79,7 +79,7 @@ package struct HelpReplyFormatter: Localizing {
 
     private func lines(ofMore lessons: [HelpReply.Row]) -> [HelpReplyLine] {
         var seen: Set<String> = []
-        let names: [String] = lessons.compactMap(\.place?.lesson).filter {
+        let names: [String] = lessons.compactMap { $0.place?.lesson }.filter {
             seen.insert($0).inserted
         }
         guard !names.isEmpty else { return [] }

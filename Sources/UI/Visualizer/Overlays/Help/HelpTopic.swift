@@ -100,7 +100,7 @@ package struct HelpTopicFormatter: Localizing {
         for group in ActionRow.Group.allCases {
             lines.append("\(formatter.name(group)):")
             for row in Action.table where row.group == group {
-                let names: [String] = l10n.keyMap.bindings(to: row.action).map(\.name)
+                let names: [String] = l10n.keyMap.bindings(to: row.action).map { $0.name }
                 guard !names.isEmpty else { continue }
                 lines.append("\(names.joined(separator: " ")): \(formatter.help(row.action))")
             }
@@ -115,21 +115,19 @@ package struct HelpTopicFormatter: Localizing {
             "\(symbol.plainSample(l10n, glyphs)): \(symbol.meanings(l10n)[0])"
         }
         return [say("help.signs.rows")] + symbols + [
-            say("help.signs.entries"), say("help.signs.wall", ["wall": glyphs.wall]),
+            say("help.signs.entries"), say("help.signs.wall", "wall" => glyphs.wall),
             say("help.signs.ways"),
             say(
                 "help.signs.way",
-                [
-                    "way": glyphs.wire, "head": glyphs.arrowRight, "lostWay": glyphs.lostWire,
-                    "lostEnd": glyphs.lostEnd, "paused": glyphs.paused,
-                ]),
+                "way" => glyphs.wire, "head" => glyphs.arrowRight, "lostWay" => glyphs.lostWire,
+                "lostEnd" => glyphs.lostEnd, "paused" => glyphs.paused),
             say("help.signs.network"),
             say(
                 "help.signs.links",
-                ["check": glyphs.check, "times": glyphs.times, "paused": glyphs.paused]),
+                "check" => glyphs.check, "times" => glyphs.times, "paused" => glyphs.paused),
             say("help.signs.history"),
             say("help.signs.happenings"),
-            say("help.signs.marks", ["mark": glyphs.mark, "next": glyphs.next]),
+            say("help.signs.marks", "mark" => glyphs.mark, "next" => glyphs.next),
             say("help.signs.everywhere"),
             say("help.signs.changed"),
             say("help.signs.places"),

@@ -1,3 +1,4 @@
+import Localization
 import Narrators
 import RaftSim
 import SideViews
@@ -35,7 +36,7 @@ struct MessageOverlay: Overlay {
         let l10n: Localizer = model.l10n
         let labels: [Action: String] = [
             .back: l10n.say("status.close"),
-            .deliver: l10n.say("status.deliver", ["value": page.number]),
+            .deliver: l10n.say("status.deliver", "value" => page.number),
             .fault: l10n.say("status.dropAny"),
             .duplicate: ActionFormatter(l10n).hint(.duplicate),
             .menu: ActionFormatter(l10n).hint(.menu),

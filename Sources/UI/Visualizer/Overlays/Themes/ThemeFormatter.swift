@@ -10,9 +10,9 @@ package struct ThemeFormatter: Localizing {
 
     func unknownTheme(_ name: String, known: [String], nearest: String?) -> String {
         let hint =
-            nearest.map { say("theme.didYouMean", ["value": $0]) } ?? ": "
+            nearest.map { say("theme.didYouMean", "value" => $0) } ?? ": "
             + known.joined(separator: ", ")
-        return say("theme.thereIsNoTheme", ["name": name]) + hint
+        return say("theme.thereIsNoTheme", "name" => name) + hint
     }
 
     /// Describes a problem in a theme file.
@@ -20,25 +20,25 @@ package struct ThemeFormatter: Localizing {
         let path = problem.path
         return switch problem.kind {
         case .unknownKey(let key, let names):
-            say("theme.unknownKey", ["path": path])
+            say("theme.unknownKey", "path" => path)
                 + suggestion(SpellingSuggester.nearest(to: key, among: names))
         case .unknownKeys(let paths): l10n.catalog.sentence(unknownKeys: paths)
         case .unknownColor(let text, let nearest):
-            say("theme.unknownColor", ["path": path, "text": text]) + suggestion(nearest)
+            say("theme.unknownColor", "path" => path, "text" => text) + suggestion(nearest)
         case .unknownModifier(let text, let nearest):
-            say("theme.unknownModifier", ["path": path, "text": text]) + suggestion(nearest)
+            say("theme.unknownModifier", "path" => path, "text" => text) + suggestion(nearest)
         case .unknownWord(let text, let words, let nearest):
             say(
                 "theme.unknownWord",
-                ["path": path, "text": text, "words": words.joined(separator: ", ")])
+                "path" => path, "text" => text, "words" => words.joined(separator: ", "))
                 + suggestion(nearest)
         case .wrongKind(let expected):
-            say("theme.wrongKind", ["path": path, "expected": name(expected)])
+            say("theme.wrongKind", "path" => path, "expected" => name(expected))
         }
     }
 
     private func suggestion(_ nearest: String?) -> String {
-        nearest.map { say("theme.nearest", ["name": $0]) } ?? ""
+        nearest.map { say("theme.nearest", "name" => $0) } ?? ""
     }
 
     private func name(_ kind: ThemeProblem.ValueKind) -> String {

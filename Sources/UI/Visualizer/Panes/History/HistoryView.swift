@@ -1,4 +1,5 @@
 import Debugger
+import Localization
 import Narrators
 import RaftSim
 import TerminalUI
@@ -78,7 +79,7 @@ struct HistoryView: View {
     func renderPast(_ ladder: LadderView?, in body: Rect, on buffer: inout ScreenBuffer) -> Int {
         guard !model.isAtGivenLogs || model.selection.focus == .history else {
             let text: String = model.l10n.say(
-                "logs.hiddenHistory", ["back": model.l10n.key(.stepBack)])
+                "logs.hiddenHistory", "back" => model.l10n.key(.stepBack))
             if model.preferences.showsKeys { buffer.write(" \(text)", .textDim, in: body.row(0)) }
             return 1
         }
@@ -89,7 +90,7 @@ struct HistoryView: View {
                 ? model.l10n.say("screen.nothingHasHappenedYet")
                 : model.l10n.say(
                     "screen.nothingPassesTheFilter",
-                    ["filter": model.filter.text(model.l10n), "back": model.l10n.key(.back)])
+                    "filter" => model.filter.text(model.l10n), "back" => model.l10n.key(.back))
             let mark = model.marksHere.first { $0.place.moves == model.history.moves }
             if let mark {
                 render(chapter: mark.name, isSelected: false, in: body.row(0), on: &buffer)
@@ -217,7 +218,7 @@ struct HistoryView: View {
         if forecast.rows.isEmpty {
             let text: String? =
                 if case .violated = model.world.verdict {
-                    l10n.say("screen.stoppedByViolation", ["key": l10n.key(.overrule)])
+                    l10n.say("screen.stoppedByViolation", "key" => l10n.key(.overrule))
                 } else {
                     model.backend.endOfForecast(in: model.world, model.l10n)
                         ?? forecast.summary(under: model.world.options.rules, l10n)

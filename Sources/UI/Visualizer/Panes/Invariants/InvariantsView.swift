@@ -1,3 +1,4 @@
+import Localization
 import Narrators
 import RaftSim
 import TerminalUI
@@ -14,7 +15,7 @@ struct InvariantsView: View, ModelLocalizing {
                 in: rect, on: &buffer)
         }
         let glyphs = buffer.glyphs
-        let broken = world.violations.map(\.invariant)
+        let broken = world.violations.map { $0.invariant }
         // Violated invariants come first, so that they are visible however few rows there are.
         let all = Invariant.allCases
         let ordered = all.filter(broken.contains) + all.filter { !broken.contains($0) }
@@ -93,7 +94,7 @@ struct InvariantFormatter: Localizing {
         let (voters, needed) = (quorum.voters.count, QuorumFormatter(l10n).needed(quorum))
         return say(
             world.reachesMajority(node) ? "screen.reachQuorum" : "screen.reachTooFew",
-            ["node": node, "reach": reach, "voters": voters, "quorum": needed])
+            "node" => node, "reach" => reach, "voters" => voters, "quorum" => needed)
     }
 
     func totals(of world: Simulation) -> [String] {
@@ -102,21 +103,18 @@ struct InvariantFormatter: Localizing {
         let quorum = QuorumFormatter(l10n).needed(world.clusterQuorum)
         let spare = world.clusterQuorum.spare
         let down = world.nodes.count { !$0.isUp && voters.contains($0.id) }
-        let terms = world.states.compactMap(\.term).max() ?? 0
+        let terms = world.states.compactMap { $0.term }.max() ?? 0
         return [
-            say("screen.faultBudgetOfCrashes", ["down": down, "spare": spare, "quorum": quorum]),
+            say(
+                "screen.faultBudgetOfCrashes", "down" => down, "spare" => spare, "quorum" => quorum),
             reach(in: world),
             say(
                 "screen.messagesSentDeliveredLost",
-                [
-                    "sentCount": network.sentCount, "deliveredCount": network.deliveredCount,
-                    "lostCount": network.lostCount,
-                ]),
+                "sentCount" => network.sentCount, "deliveredCount" => network.deliveredCount,
+                "lostCount" => network.lostCount),
             say(
                 "screen.electionsTermsVotesAsked", count: Int(terms),
-                [
-                    "vote": network.sentByKind[.vote], "append": network.sentByKind[.append],
-                ]),
+                "vote" => network.sentByKind[.vote], "append" => network.sentByKind[.append]),
         ]
     }
 
@@ -125,7 +123,7 @@ struct InvariantFormatter: Localizing {
     func findings(of world: Simulation) -> [String]? {
         guard world.isObserved else { return nil }
         let found = world.missteps.map {
-            $0.line == 0 ? $0.says : say("explain.inLine", ["says": $0.says, "line": $0.line])
+            $0.line == 0 ? $0.says : say("explain.inLine", "says" => $0.says, "line" => $0.line)
         }
         return found.isEmpty ? [say("seen.noRuleBroken")] : found
     }
@@ -134,9 +132,9 @@ struct InvariantFormatter: Localizing {
     func label(_ verdict: ClusterVerdict) -> String? {
         switch verdict {
         case .clear: nil
-        case .violated(let found): say("status.violated", ["invariant": l10n.name(found.invariant)])
+        case .violated(let found): say("status.violated", "invariant" => l10n.name(found.invariant))
         case .overruled(let found):
-            say("status.overruled", ["invariant": l10n.name(found.invariant)])
+            say("status.overruled", "invariant" => l10n.name(found.invariant))
         case .suspicious: say("seen.suspicious")
         case .found(let finding, _):
             say(finding.violatedRule == nil ? "live.failed" : "seen.ruleBroken")

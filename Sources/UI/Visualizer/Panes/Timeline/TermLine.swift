@@ -1,3 +1,4 @@
+import Localization
 import Narrators
 import PictureParts
 import RaftSim
@@ -67,14 +68,14 @@ struct TermLine: ModelLocalizing {
         let isCurrent: Bool = columns.contains(now)
         switch period {
         case .led(let leader, let term) where columns.upperBound <= now:
-            return forms("time.ledTerm", ["term": term, "node": leader])
+            return forms("time.ledTerm", "term" => term, "node" => leader)
         case .led(let leader, let term):
-            let plain: [String] = forms("time.leadsTerm", ["term": term, "node": leader])
-            guard isCurrent, let stale = model.world.leaders.first(where: \.isDeposed)?.id,
+            let plain: [String] = forms("time.leadsTerm", "term" => term, "node" => leader)
+            guard isCurrent, let stale = model.world.leaders.first(where: { $0.isDeposed })?.id,
                 stale != leader
             else { return plain }
             let both: [String] = plain.prefix(2).map {
-                say("time.withStale", ["text": $0, "node": stale])
+                say("time.withStale", "text" => $0, "node" => stale)
             }
             return both + plain
         case .election: return [say("time.election")]

@@ -1,4 +1,5 @@
 import Debugger
+import Localization
 import Narrators
 import RaftSim
 import SideViews
@@ -38,7 +39,7 @@ struct CauseChainFormatter: Localizing {
             if let rule = why.rules.first { reasons.append(format.rule(rule)) }
         }
         let row = explained.player.story.rows[explained.number]
-        let time = say("linear.step6", ["step": row.step, "time": format.time(row.time)])
+        let time = say("linear.step6", "step" => row.step, "time" => format.time(row.time))
         return ("\(time) \(l10n.capitalized(format.punctuated(sentence)))", reasons)
     }
 }

@@ -1,4 +1,5 @@
 import Debugger
+import Localization
 import Narrators
 import RaftSim
 
@@ -56,8 +57,9 @@ struct ObservedRowViewModel: Sendable {
             let (node, fields) = (flight.message.from, MessageFieldFormatter(l10n).list(of: flight))
             explanations.append(
                 isReply
-                    ? l10n.say("live.replies", ["node": node, "number": number, "fields": fields])
-                    : l10n.say("live.carries", ["number": number, "fields": fields]))
+                    ? l10n.say(
+                        "live.replies", "node" => node, "number" => number, "fields" => fields)
+                    : l10n.say("live.carries", "number" => number, "fields" => fields))
         }
         // The state is reported before the decisions behind it are inferred.
         let state = row.events.filter {
@@ -117,10 +119,11 @@ struct ObservedRowViewModel: Sendable {
         }
         if let before, case .network(.delivered) = before.kind {
             let event = EventNarrator(l10n).sentence(before)
-            explanations.append(l10n.say("seen.after", ["event": event]))
+            explanations.append(l10n.say("seen.after", "event" => event))
         }
         if let line {
-            explanations.append(l10n.say("seen.logSays", ["line": line.number, "text": line.text]))
+            explanations.append(
+                l10n.say("seen.logSays", "line" => line.number, "text" => line.text))
         }
         if let finding {
             explanations += RuleFormatter(l10n).hints(on: finding, isQuoted: line != nil)
@@ -133,7 +136,7 @@ extension WhyView {
     func observedParagraphs(_ viewModel: ObservedRowViewModel, at index: Int) -> [WhyParagraph] {
         let headline = model.story.events[model.story.rows[index].headline].kind
         var paragraphs = [WhyParagraph(row: viewModel.sentence, headline.style, rank: 0)]
-        let rules = [viewModel.rule].compactMap(\.self).map { rule in
+        let rules = [viewModel.rule].compactMap { $0 }.map { rule in
             let text = RuleFormatter(l10n).statementWithSource(
                 rule, toAuthors: headline.finding != nil)
             return WhyParagraph(

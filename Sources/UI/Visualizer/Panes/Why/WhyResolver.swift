@@ -1,4 +1,5 @@
 import Debugger
+import Localization
 import Narrators
 import RaftSim
 import SideViews
@@ -100,7 +101,7 @@ struct WhyResolver: Localizing {
         if let leader = world.currentLeader, world.node(leader)?.isRunning == true,
             !world.reachesMajority(leader), request?.isOpen != true
         {
-            return .notice(Notice(say("why.leaderIsCutOff", ["node": leader])))
+            return .notice(Notice(say("why.leaderIsCutOff", "node" => leader)))
         }
         if let raft = world.currentLeader.flatMap(world.node)?.simulatedPeer?.raft,
             !raft.configuration.electors.contains(raft.id)
@@ -139,11 +140,11 @@ struct WhyResolver: Localizing {
         switch question {
         case _ where world.source == .log: break
         case .steppedDown(let node):
-            let nodes = node.map { [$0] } ?? world.nodes.map(\.id)
+            let nodes = node.map { [$0] } ?? world.nodes.map { $0.id }
             let leads = node.map(world.leads) ?? false
             return .notice(
                 .error(words.neverSteppedDown(node, leads: leads, gaveUp: nodes.filter(gaveUp))))
-        case .lost(let node): return .notice(.error(say("defeat.none", ["node": node])))
+        case .lost(let node): return .notice(.error(say("defeat.none", "node" => node)))
         case .message(let number):
             return .notice(.error(Landmark.sent(message: number).whyMissing(in: history, l10n)))
         default: break
@@ -162,8 +163,8 @@ struct WhyResolver: Localizing {
         case .vote(let node, _): elections.whyNoVote(of: node, in: world)
         case .commit(let index) where index <= world.committedIndex:
             TextPage(
-                title: say("why.commitOf2", ["index": index]),
-                lines: [say("why.entryWasCommittedBefore", ["index": index])])
+                title: say("why.commitOf2", "index" => index),
+                lines: [say("why.entryWasCommittedBefore", "index" => index)])
         case .commit(let index): commits.whyNotCommitted(index, in: world)
         case .entry(let index, let node): commits.whyNotCommitted(index, on: node, in: world)
         }
@@ -190,7 +191,8 @@ struct WhyResolver: Localizing {
             guard let leader = world.currentLeader else { return nil }
             return history.lastEvent { $0.node == leader && $0.newRole == .leader }
         case .steppedDown(let node):
-            return (node.map { [$0] } ?? world.nodes.map(\.id)).compactMap(endOfLeadership).max {
+            return (node.map { [$0] } ?? world.nodes.map { $0.id }).compactMap(endOfLeadership).max
+            {
                 $0.moves < $1.moves
             }
         case .message(let number): return lossOrSending(of: number)

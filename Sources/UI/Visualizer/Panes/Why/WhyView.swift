@@ -1,3 +1,4 @@
+import Localization
 import Narrators
 import RaftSim
 import TerminalUI
@@ -28,7 +29,7 @@ struct WhyView: View, ModelLocalizing {
             model.selection.focus == .why && !model.selection.isZoomed
             && model.preferences.showsKeys
         let omitsLines: Bool = canZoom && page(in: rect, model.glyphs).omitsLines
-        let offer: String = omitsLines ? say("why.zoomShowsMore", ["key": l10n.key(.zoom)]) : ""
+        let offer: String = omitsLines ? say("why.zoomShowsMore", "key" => l10n.key(.zoom)) : ""
         let notes: String = [latestEvent, offer].filter { !$0.isEmpty }.joined(separator: "  ")
         guard !notes.isEmpty else { return sources }
         let all: String = sources.isEmpty ? notes : "\(sources)  \(notes)"
@@ -42,7 +43,7 @@ struct WhyView: View, ModelLocalizing {
             model.player.toldRow == nil, model.player.subjectRow == nil,
             let time = viewModel?.subject.time, time < model.world.now
         else { return "" }
-        return say("why.latestEvent", ["time": l10n.time(time)])
+        return say("why.latestEvent", "time" => l10n.time(time))
     }
 
     /// A lesson's focused page and the tour show only the decision, its comparison and its rule.
@@ -54,7 +55,7 @@ struct WhyView: View, ModelLocalizing {
         var paragraphs = paragraphs
         // An event that is no decision would be left without any explanation.
         let essentials: [WhyParagraph] = paragraphs.filter { $0.rank <= 3 }
-        if keepsToEssentials, !essentials.allSatisfy(\.isRow) {
+        if keepsToEssentials, !essentials.allSatisfy({ $0.isRow }) {
             paragraphs = essentials
             for index in paragraphs.indices { paragraphs[index].number = nil }
         }
@@ -167,10 +168,10 @@ struct WhyView: View, ModelLocalizing {
         if model.why.path.leads(to: model.selectedRow) {
             offers.append((l10n.key(.back), say("why.back")))
         } else if let step = model.stepBeforeAnswer {
-            offers.append((l10n.key(.back), say("why.backToStep", ["step": step])))
+            offers.append((l10n.key(.back), say("why.backToStep", "step" => step)))
         }
         if let message = viewModel.message {
-            offers.append((":drop m\(message)", say("why.loses", ["message": message])))
+            offers.append((":drop m\(message)", say("why.loses", "message" => message)))
         }
         if let missing = WhyQuestion.missing(in: model) {
             offers.append((l10n.key(.whyNot), WhyExplainer(l10n).hint(missing)))

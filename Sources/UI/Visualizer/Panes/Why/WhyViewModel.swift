@@ -1,4 +1,5 @@
 import Debugger
+import Localization
 import Narrators
 import RaftSim
 import TerminalUI
@@ -54,8 +55,8 @@ struct WhyViewModel: Sendable {
         }
         (style, cause) = (viewModel.style, link.cause)
         let lost = LostTermExplainer(subject, in: world, player.history, l10n)
-        let retried: String? = race?.lostTerm.map { l10n.say("why.afterLostTerm", ["term": $0]) }
-        let reasons = [retried, link.explanation].compactMap(\.self)
+        let retried: String? = race?.lostTerm.map { l10n.say("why.afterLostTerm", "term" => $0) }
+        let reasons = [retried, link.explanation].compactMap { $0 }
         hasReason = link.explanation != nil || lost != nil
         let trigger =
             cause.kind == .outside ? link.author : WhyExplainer(l10n).cause(cause, of: subject)
@@ -81,7 +82,7 @@ struct WhyViewModel: Sendable {
         departureCount = departures.count
         holders = WhyViewModel.holders(of: row, events, l10n)
         let firstRule: Rule? = limit.isEmpty ? viewModel.rule : .commitUpToLastNew
-        let decided = WhyViewModel.rules(facts.map(\.fact), first: firstRule)
+        let decided = WhyViewModel.rules(facts.map { $0.fact }, first: firstRule)
             .filter { $0 != .probeThenReplicate || !world.follows(.nextOnReply) }
         rules = race?.rules(at: events[row.events.lowerBound].node, besides: decided) ?? decided
         effects = Self.effects(of: row, in: explained).map(WhyExplainer(l10n).effect)
@@ -145,7 +146,7 @@ struct WhyViewModel: Sendable {
         guard loss.count > 0 else { return nil }
         return l10n.say(
             "event.crashedLosing", count: loss.count,
-            ["node": node.id, "what": EventNarrator(l10n).lostState(loss)])
+            "node" => node.id, "what" => EventNarrator(l10n).lostState(loss))
     }
 
     /// The decisions that share the headline's cause. A timer reset counts only if it is alone.
@@ -165,8 +166,8 @@ struct WhyViewModel: Sendable {
     /// Each rule once: first the one that decided, then those that decided something, then the
     /// others.
     private static func rules(_ facts: [Fact], first: Rule?) -> [Rule] {
-        let deciding = facts.filter { $0.level != nil }.map(\.rule)
-        return ([first].compactMap(\.self) + deciding + facts.map(\.rule)).uniqued()
+        let deciding = facts.filter { $0.level != nil }.map { $0.rule }
+        return ([first].compactMap { $0 } + deciding + facts.map { $0.rule }).uniqued()
     }
 
     private static func bugs(
@@ -176,7 +177,7 @@ struct WhyViewModel: Sendable {
             guard case .violated(let violation) = events[index].kind else { return nil }
             return [events[row.events.lowerBound].node, violation.node]
         }.joined()
-        let bugs = Set(nodes.compactMap(world.node).flatMap(\.bugs.members))
+        let bugs = Set(nodes.compactMap(world.node).flatMap { $0.bugs.members })
         return Bug.allCases.filter(bugs.contains)
     }
 
@@ -199,7 +200,8 @@ struct WhyViewModel: Sendable {
             }
             return found.map {
                 l10n.say(
-                    "why.sinceStep", ["node": holder, "step": $0.step, "time": l10n.time($0.time)])
+                    "why.sinceStep", "node" => holder, "step" => $0.step,
+                    "time" => l10n.time($0.time))
             }
         }
     }

@@ -1,3 +1,4 @@
+import Localization
 import Narrators
 import RaftSim
 import TerminalUI
@@ -13,8 +14,8 @@ struct KeyLabels: ModelLocalizing {
         let other: String =
             switch action {
             case .playOrPause: say("status.pause")
-            case .propose where namesNodes: say("status.propose", ["node": longest])
-            case .fault where namesNodes: say("status.crash", ["target": longest])
+            case .propose where namesNodes: say("status.propose", "node" => longest)
+            case .fault where namesNodes: say("status.crash", "target" => longest)
             default: ""
             }
         let all: [String] = [other, ActionFormatter(l10n).hint(action)]
@@ -31,7 +32,7 @@ struct KeyLabels: ModelLocalizing {
         case .propose, .fault, .undo, .isolate, .deliver: return targetedLabel(for: action)
         // In the ballot grid, the key that elsewhere drops a message crashes a node.
         case .menu where model.selectedCampaign != nil:
-            return model.messageInFocus.map { say("status.dropOrDelay", ["message": $0]) }
+            return model.messageInFocus.map { say("status.dropOrDelay", "message" => $0) }
                 ?? ActionFormatter(l10n).hint(action)
         case .menu where model.selection.isAmongLinks: return say("status.links")
         case .nextStop where model.lessonState.tour != nil:
@@ -39,7 +40,7 @@ struct KeyLabels: ModelLocalizing {
         case .back where model.why.path.leads(to: model.selectedRow): return say("why.back")
         case .back where !namesNodes && onlyDeselects: return say("status.clear")
         case .back:
-            return model.stepBeforeAnswer.map { say("status.backToStep", ["step": $0]) }
+            return model.stepBeforeAnswer.map { say("status.backToStep", "step" => $0) }
                 ?? model.wayOut
                 ?? say(model.lessonState.tour == nil ? "status.backToCluster" : "status.leaveTour")
         case .picture where model.selection.picture == .ring: return say("ring.toRows")
@@ -69,7 +70,7 @@ struct KeyLabels: ModelLocalizing {
             (isUnderWay, say("status.thereAtOnce")), (true, say("status.goOn")),
         ]
         let widths = meanings.map { TextMetrics.width($0.text, glyphs: model.glyphs) }
-        let now = meanings.first(where: \.applies)?.text ?? ""
+        let now = meanings.first { $0.applies }?.text ?? ""
         return TextMetrics.pad(now, columns: widths.max() ?? 0, glyphs: model.glyphs)
     }
 
@@ -81,13 +82,13 @@ struct KeyLabels: ModelLocalizing {
         return switch action.command(in: model) {
         case .crash where !namesNodes, .restart where !namesNodes, .propose where !namesNodes:
             ActionFormatter(l10n).hint(action)
-        case .message(let message, .drop): say("status.drop", ["value": message])
-        case .message(let message, .deliver): say("status.deliver", ["value": message])
-        case .crash(let node, _, _): say("status.crash", ["target": name(node)])
-        case .restart(let node): say("status.restart", ["restartTarget": name(node)])
-        case .rejoin(let node): say("status.join", ["target": name(node)])
-        case .isolate(let node): say("status.isolate", ["target": name(node)])
-        case .propose(.node(let node), _, _): say("status.propose", ["node": node])
+        case .message(let message, .drop): say("status.drop", "value" => message)
+        case .message(let message, .deliver): say("status.deliver", "value" => message)
+        case .crash(let node, _, _): say("status.crash", "target" => name(node))
+        case .restart(let node): say("status.restart", "restartTarget" => name(node))
+        case .rejoin(let node): say("status.join", "target" => name(node))
+        case .isolate(let node): say("status.isolate", "target" => name(node))
+        case .propose(.node(let node), _, _): say("status.propose", "node" => node)
         default: ActionFormatter(l10n).hint(action)
         }
     }
