@@ -4,6 +4,9 @@ import Narrators
 import RaftSim
 import Testing
 
+@testable import Controls
+@testable import Panes
+@testable import UIState
 @testable import Visualizer
 
 struct AttachedKeysTests {
@@ -165,7 +168,7 @@ struct AttachedKeysTests {
         let screen = try AttachedScreen(after: "elect")
         let sentences = ["ww", "w"].map { keys in
             screen.press(keys)
-            return screen.model.explainedRow.map(screen.model.headline)
+            return screen.model.state.explainedRow.map(screen.model.state.headline)
         }
         #expect(
             sentences == [

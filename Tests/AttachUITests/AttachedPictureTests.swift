@@ -5,7 +5,10 @@ import RaftSim
 import TerminalUI
 import Testing
 
+@testable import Controls
 @testable import Exports
+@testable import Panes
+@testable import UIState
 @testable import Visualizer
 
 @Suite("What the screen shows of attached code")
@@ -30,8 +33,8 @@ struct AttachedPictureTests {
         #expect(screen.text.contains("n2 replies with term 1, voteGranted false"))
         screen.press("⎋")
         screen.type("deliver n2 -> n3")
-        let row = try #require(screen.model.explainedRow)
-        #expect(screen.model.viewModel(of: row).arrow?.label == "vote denied")
+        let row = try #require(screen.model.state.explainedRow)
+        #expect(screen.model.state.viewModel(of: row).arrow?.label == "vote denied")
         #expect(
             screen.model.world.votes(for: NodeID(3))
                 == ReceivedVotes(granted: [NodeID(3)], denied: [NodeID(2)]))

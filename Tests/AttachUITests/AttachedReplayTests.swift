@@ -5,6 +5,9 @@ import RaftSim
 import TestSupport
 import Testing
 
+@testable import Controls
+@testable import Panes
+@testable import UIState
 @testable import Visualizer
 
 /// Rebuilding, recordings, and replaying them.

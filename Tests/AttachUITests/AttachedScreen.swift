@@ -4,6 +4,9 @@ import Narrators
 import RaftSim
 import TerminalUI
 
+@testable import Controls
+@testable import Panes
+@testable import UIState
 @testable import Visualizer
 
 /// An attached session as a user sees it.
@@ -66,7 +69,7 @@ final class AttachedScreen {
     var text: String { model.screenText }
     var notice: String { model.input.notice?.text ?? "" }
     var page: String {
-        if let page = model.input.page {
+        if let page = model.modes.page {
             page.lines.joined(separator: "\n")
         } else {
             ""

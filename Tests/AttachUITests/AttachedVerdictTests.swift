@@ -1,6 +1,9 @@
 import RaftSim
 import Testing
 
+@testable import Controls
+@testable import Panes
+@testable import UIState
 @testable import Visualizer
 
 @Suite("Expectations and digests on attached code")
@@ -93,7 +96,7 @@ struct AttachedVerdictTests {
     @Test("a long finding leaves room for the keys", arguments: ["It stalls. ", "and so on "])
     func longNotice(filler: String) throws {
         let screen = try AttachedScreen()
-        screen.model.showError(
+        screen.model.state.showError(
             "n1 fails " + String(repeating: filler, count: 80) + "here. Press w.")
         #expect(screen.text.contains("n1 fails") && screen.text.contains(" w."))
     }

@@ -1,6 +1,9 @@
 import RaftSim
 import Testing
 
+@testable import Controls
+@testable import Panes
+@testable import UIState
 @testable import Visualizer
 
 struct AttachedWatchpointTests {

@@ -3,7 +3,10 @@ import TestSupport
 import Testing
 
 @testable import AttachUI
+@testable import Controls
 @testable import Debugger
+@testable import Panes
+@testable import UIState
 @testable import Visualizer
 
 @Suite("Changing the past of attached code")
@@ -23,7 +26,9 @@ struct AttachedWhatIfTests {
     func withoutIsolation() throws {
         let screen = try lostElection()
         screen.press(":filter refuses\nwwww")
-        #expect(screen.model.selectedEntry.map(screen.model.text) == "isolate n3", "\(screen.text)")
+        #expect(
+            screen.model.state.selectedEntry.map(screen.model.state.text) == "isolate n3",
+            "\(screen.text)")
         screen.press("-")
         finish(screen)
         #expect(
@@ -44,7 +49,7 @@ struct AttachedWhatIfTests {
         finish(screen)
         #expect(screen.model.history.branches.count == 2 && screen.model.world.digest == digest)
         screen.press("⎋=⇞")
-        screen.model.change(screen.model.selectedEntry, to: "campaign n2")
+        screen.model.change(screen.model.state.selectedEntry, to: "campaign n2")
         finish(screen)
         #expect(screen[1].isUp && !screen[2].isUp)
     }
@@ -70,7 +75,7 @@ struct AttachedWhatIfTests {
         let draws: [[Int]] = try [0, 1, 2, 0].map { shift in
             var trial = EditedReplay(
                 trialOf: model.history, from: 2, shift: shift, until: model.world.now,
-                model.commands)
+                model.state.commands)
             trial.finish()
             let driver = try #require(trial.commands.attached as? AttachedRunner).driver
             return driver.details.flatMap(\.requests).map(\.request.draw)

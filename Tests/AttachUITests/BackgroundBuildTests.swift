@@ -4,6 +4,9 @@ import Narrators
 import TerminalUI
 import Testing
 
+@testable import Controls
+@testable import Panes
+@testable import UIState
 @testable import Visualizer
 
 @Suite("Rebuilding in the background")
@@ -44,6 +47,6 @@ final class BackgroundBuildTests {
         press(.control("c"))
         isDone = true
         _ = model.backend.catchUp(&model)
-        #expect(isCanceled && !model.hasQuit && model.input.overlay == nil)
+        #expect(isCanceled && !model.hasQuit && model.modes.overlay == nil)
     }
 }

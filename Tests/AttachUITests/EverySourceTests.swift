@@ -5,7 +5,10 @@ import TerminalUI
 import TestSupport
 import Testing
 
+@testable import Controls
+@testable import Panes
 @testable import SideViews
+@testable import UIState
 @testable import Visualizer
 
 @Suite("Simulated, attached and logged clusters")
@@ -55,7 +58,7 @@ struct EverySourceTests {
             let truth = cluster.truth.holds(condition, since: SentCounts())
             let answer = model.world.answer(condition, since: ConditionBaseline())
             #expect(answer == (isRefused(text, by: source) ? nil : truth), "\(text)")
-            model.clearNotice()
+            model.state.clearNotice()
             model.perform("expect \(text)")
             let notice = model.input.notice
             #expect((notice?.isError == true) == (answer != true), "\(text)")
@@ -114,7 +117,7 @@ struct EverySourceTests {
         var model = try KnownCluster.model(of: text)
         let questions = ["leader", "vote n2", "commit 1", "commit 2", "n2", "n3", "m1"]
         let queries =
-            PromptQuery.linearQueries.map(\.name).filter {
+            LinearQuery.table.map(\.name).filter {
                 !["play", "lessons", "help"].contains($0)
             }
             + questions.map { "why \($0)" } + ["why", "entry 1", "inspect m1", "inspect n1"]

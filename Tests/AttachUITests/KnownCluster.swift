@@ -4,6 +4,9 @@ import TerminalUI
 import TestSupport
 import Testing
 
+@testable import Controls
+@testable import Panes
+@testable import UIState
 @testable import Visualizer
 
 /// A recording of one source, and what was really the case at its end.

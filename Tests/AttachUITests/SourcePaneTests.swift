@@ -5,6 +5,9 @@ import RaftSim
 import TerminalUI
 import Testing
 
+@testable import Controls
+@testable import Panes
+@testable import UIState
 @testable import Visualizer
 
 @Suite("The Source pane")
@@ -90,10 +93,12 @@ struct SourcePaneTests {
         var (now, shown) = (0, "")
         task.screen = (
             {
-                now += 600_000; return now
+                now += 600_000
+                return now
             },
             {
-                shown = $0; return .escape
+                shown = $0
+                return .escape
             }
         )
         screen.press("#")

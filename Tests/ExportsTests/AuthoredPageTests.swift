@@ -4,7 +4,10 @@ import TerminalUI
 import TestSupport
 import Testing
 
+@testable import Controls
 @testable import Exports
+@testable import Panes
+@testable import UIState
 @testable import Visualizer
 
 @Suite("What the author saw is what the reader gets")
@@ -91,14 +94,14 @@ struct AuthoredPageTests {
         var model = Model(
             showing: SessionRunner(history: original.history), size: original.size, glyphs: .unicode
         )
-        model.setCatalog(original.l10n.catalog)
+        model.state.setCatalog(original.l10n.catalog)
         model.playback.isPlaying = false
         if let earlierFocus {
             model.look(at: .focus(earlierFocus))
             model.leavePage()
         }
         model.selection = original.selection
-        model.highlightChanges()
+        model.state.highlightChanges()
         if let page = original.focusedPage { model.look(at: .focus(page.focus)) }
         return model
     }
@@ -113,11 +116,11 @@ struct AuthoredPageTests {
         var model: Model = start
         model.selection = Selection()
         for _ in pages { model.handle(.pageDown) }
-        if model.captions.last?.kind == .aside { model.handle(.pageUp) }
+        if model.state.captions.last?.kind == .aside { model.handle(.pageUp) }
         for page in pages.reversed() {
-            #expect(model.captions.last == .init(.narration, page.caption))
+            #expect(model.state.captions.last == .init(.narration, page.caption))
             #expect(model.world.now == page.seen.world.now)
-            if model.visitedPage != nil { #expect(figure(model) == figure(page.seen)) }
+            if model.state.visitedPage != nil { #expect(figure(model) == figure(page.seen)) }
             model.handle(.pageUp)
         }
     }
@@ -126,7 +129,7 @@ struct AuthoredPageTests {
         var model = Model(walkthrough: walkthrough, startsPresentation: true)
         for page in pages {
             repeat { model.handle(.pageDown) } while model.playback.isPlaying
-            #expect(model.captions.map(\.text) == [page.caption])
+            #expect(model.state.captions.map(\.text) == [page.caption])
             #expect(figure(model) == figure(page.seen))
         }
     }

@@ -1,7 +1,10 @@
 import RaftSim
 import Testing
 
+@testable import Controls
 @testable import Exports
+@testable import Panes
+@testable import UIState
 @testable import Visualizer
 
 @Suite("The picture of an export")

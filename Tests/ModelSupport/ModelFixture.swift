@@ -2,6 +2,9 @@ import RaftSim
 import TerminalUI
 import Testing
 
+@testable import Controls
+@testable import Panes
+@testable import UIState
 @testable import Visualizer
 
 /// A paused model that has run a script, with one command on each line. The test fails if one does.
@@ -12,11 +15,11 @@ package func modelAfter(
 ) -> Model {
     var model = Model(setup: ClusterSetup(nodeCount: nodes, seed: seed), size: size)
     if isRecorded { model.runner.beginRecord() }
-    if let layout { model.pin(layout) }
+    if let layout { model.state.pin(layout) }
     model.handle(.character(" "))
     model.setUp(script, sourceLocation: sourceLocation)
     // A new cluster starts playing.
-    model.pause()
+    model.state.pause()
     return model
 }
 
@@ -26,7 +29,7 @@ extension Model {
     {
         for line in script.split(separator: "\n") {
             let wasStopped: Bool = world.verdict.isStopped
-            clearNotice()
+            state.clearNotice()
             perform(String(line))
             // A violation and a client's bad news are results, although they look like errors.
             let hasViolated: Bool = !wasStopped && world.verdict.isStopped
@@ -40,7 +43,7 @@ extension Model {
 
     /// Runs one line, which may fail with a notice.
     package mutating func perform(_ text: String) {
-        perform(parse(text))
+        perform(state.parse(text))
         updateForecast()
     }
 }

@@ -3,8 +3,11 @@ import RaftTrials
 import TestSupport
 import Testing
 
+@testable import Controls
 @testable import Narrators
+@testable import Panes
 @testable import SideViews
+@testable import UIState
 @testable import Visualizer
 
 /// The seeds that one of a test's two parallel cases tries.
@@ -195,8 +198,8 @@ private struct Audit {
         let replayed = model.history.world(of: model.history.current, at: truth.world.now)
         note(
             "replayed ballots", replayed?.campaigns.all == truth.world.campaigns.all, "they differ")
-        for row in model.story.rows.indices {
-            let level = model.story.rows[row].level
+        for row in model.state.story.rows.indices {
+            let level = model.state.story.rows[row].level
             guard level < .phases, row.isMultiple(of: level == .story ? 3 : 17) else { continue }
             let (pages, fault) = truth.followCauses(ofRow: row, in: model)
             checked += pages

@@ -4,18 +4,17 @@ import Testing
 /// All user-facing text belongs in `Sources/Content/Languages/en.toml`, not in the code.
 @Suite("Hard-coded English")
 struct HardCodedTextTests {
-    /// The modules that show text through the catalog, and the modules below them.
-    static let modules: Set = [
-        "RaftCore", "RaftStore", "RaftWorld", "RaftSim", "TerminalUI", "Visualizer", "Narrators",
-        "Scenes", "NodeTable", "NodeRing", "Debugger", "Exports",
-        "CursesTerminal", "raftarium", "RaftTrials", "LogReports", "IncidentUI", "AttachReports",
+    /// The modules whose sentences are not for the user: they read logs and help texts, or write Go.
+    static let exempt: Set = [
+        "LogEvents", "LogChecker", "Incidents", "Forecasts", "HelpSearch", "ContentLibrary",
+        "AttachCore", "AttachTrials", "AttachProcess", "AttachGo",
     ]
 
     /// Calls whose strings are only for developers, or define the script language itself.
     static let calls: Set = [
         "precondition", "preconditionFailure", "fatalError", "assertionFailure",
         // Table rows for the script language, the prompt and linear mode: usage and examples.
-        "CommandRow", "ConditionRow", "PromptQuery", "withEffects",
+        "CommandRow", "ConditionRow", "QueryForm", "LinearQuery",
     ]
 
     /// Allowed literals: their file, their prefix and the reason.
@@ -56,7 +55,7 @@ struct HardCodedTextTests {
             "the form of a question that is typed"
         ),
         (
-            "Visualizer/Linear/LinearActionNames.swift", "",
+            "SideViews/Linear/LinearActionNames.swift", "",
             "names of actions that are typed in linear mode"
         ),
     ]
@@ -100,7 +99,7 @@ struct HardCodedTextTests {
         var wrong: [String] = []
         var used: Set<Int> = []
         for file in try SourceTree.shared.sources
-        where HardCodedTextTests.modules.contains(file.module) {
+        where !HardCodedTextTests.exempt.contains(file.module) {
             for literal in HardCodedTextTests.sentences(in: file) {
                 let reason = HardCodedTextTests.allowed.firstIndex {
                     file.path.hasSuffix($0.path) && literal.text.hasPrefix($0.start)
@@ -132,7 +131,7 @@ struct HardCodedTextTests {
             ("precondition(count > 0, \"there is \\(f(\"none at all\")) here\")", []),
             ("perform(\"propose \\(node) put x 1\")", []),
             ("CommandRow(\"say\", example: \"say this and that\")", []),
-            ("say(\"notice.rejoined\", [\"node\": node])", []),
+            ("say(\"notice.rejoined\", \"node\" => node)", []),
         ] as [(String, [String])])
     func detection(text: String, found: [String]) {
         let file = SourceTree.File(path: "x", text: text)

@@ -105,6 +105,17 @@ struct ImportTests {
         #expect(files.filter { !$0.lines(containing: bypass).isEmpty }.map(\.path) == [])
     }
 
+    /// Without that import, a node's ID would fill a placeholder in place of its name.
+    @Test("a file that fills a placeholder sees the function for nodes")
+    func placeholders() throws {
+        let wrong = try SourceTree.shared.sources.filter { file in
+            !["Localization", "Narrators"].contains(file.module)
+                && !file.lines(containing: "\" => ").isEmpty
+                && !ImportTests.modules(importedBy: file).contains("Narrators")
+        }
+        #expect(wrong.map(\.path) == [])
+    }
+
     @Test("only the list of engines names a later version")
     func engines() throws {
         let versions = [
@@ -118,11 +129,8 @@ struct ImportTests {
 
     @Test("the pure modules use no clock, global randomness or I/O")
     func purity() throws {
-        let pure: Set = [
-            "RaftCore", "RaftStore", "RaftSim", "TerminalUI", "Localization", "Visualizer",
-            "Scenes", "NodeTable", "NodeRing", "Debugger", "Exports", "SideViews", "AttachTrials",
-            "ContentLibrary", "HelpSearch", "LogChecker", "LogEvents", "RaftWorld", "RaftTrials",
-            "Forecasts", "Narrators", "Incidents", "LogReports", "IncidentUI", "AttachCore",
+        let impure: Set = [
+            "raftarium", "Launcher", "Platform", "CursesTerminal", "AttachProcess", "AttachGo",
         ]
         let banned = [
             ".random(", ".randomElement", ".shuffled", ".shuffle(", "SystemRandomNumberGenerator",
@@ -130,7 +138,7 @@ struct ImportTests {
             "DispatchQueue", "try!", "unsafeBitCast",
         ]
         var wrong: [String] = []
-        for file in try SourceTree.shared.sources where pure.contains(file.module) {
+        for file in try SourceTree.shared.sources where !impure.contains(file.module) {
             for word in banned {
                 for (number, line) in file.lines(containing: word)
                 where !line.isComment && line.uses(word) {

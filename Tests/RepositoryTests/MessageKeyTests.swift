@@ -85,6 +85,17 @@ struct MessageKeyTests {
         }
     }
 
+    @Test("a search for a key finds its message", arguments: BuiltInLanguages.codes)
+    func searchable(code: String) throws {
+        let text = try Repository.text("Sources/Content/Languages/\(code).toml")
+        let starts = Set(text.split(separator: "\n").map { String($0.prefix { $0 != " " }) })
+        let keys = MessageCatalog.english.keys.map(\.key).filter { key in
+            code == "en" || starts.contains("\"\(key)\"")
+        }
+        #expect(keys.count > 3_000)
+        #expect(keys.filter { !starts.contains($0) && !starts.contains($0 + ".other") } == [])
+    }
+
     @Test("every message is used somewhere")
     func said() throws {
         let calls = try MessageKeyTests.calls.get()
@@ -112,10 +123,10 @@ struct MessageKeyTests {
         arguments: [
             ("say(\"a.b\")", ["a.b"], [], false),
             (
-                "words.say(\n  \"a.b\", count: x(1, 2), [\"n\": \"q\", \"m\": f(\"z\": 1)])",
+                "words.say(\n  \"a.b\", count: x(1, 2), \"n\" => \"q\", \"m\" => f(\"z\" => 1))",
                 ["a.b"], ["count", "n", "m"], true
             ),
-            ("forms(isOne ? \"a.one\" : \"a.two\", [\"n\": 1])", ["a.one", "a.two"], ["n"], false),
+            ("forms(isOne ? \"a.one\" : \"a.two\", \"n\" => 1)", ["a.one", "a.two"], ["n"], false),
         ] as [(String, [String], Set<String>, Bool)])
     func reading(text: String, keys: [String], places: Set<String>, hasCount: Bool) throws {
         let file = SourceTree.File(path: "x", text: text)

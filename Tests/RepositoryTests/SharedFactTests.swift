@@ -15,16 +15,12 @@ struct SharedFactTests {
         var description: String { pattern }
     }
 
-    private static let views = [
-        "Sources/Text/Narrators/", "Sources/UI/Scenes/", "Sources/UI/NodeTable/",
-        "Sources/UI/NodeRing/",
-        "Sources/UI/PictureParts/", "Sources/UI/Debugger/", "Sources/UI/Visualizer/",
-        "Sources/Export/",
-    ]
+    private static let views = ["Sources/Text/", "Sources/UI/", "Sources/Export/"]
 
     /// The code that aims keys and commands, for which `leader` may be a deposed leader.
     private static let aiming = [
-        "/Keys/", "/Model/", "/Commands/", "/WhatIf/", "/LinearApp+Queries.", "/CauseCheck.",
+        "/Keys/", "/Model/", "/UIState/State/", "/Simulation+Keys.", "/Commands/", "/WhatIf/",
+        "/LinearApp+Queries.", "/CauseCheck.",
     ]
 
     static let shortcuts: [Shortcut] = [

@@ -1,9 +1,12 @@
-@testable import SideViews
 import Localization
 import Narrators
 import RaftSim
 import Testing
 
+@testable import Controls
+@testable import Panes
+@testable import SideViews
+@testable import UIState
 @testable import Visualizer
 
 @Suite("Message families")

@@ -2,6 +2,7 @@ import AttachCore
 import AttachReports
 import Narrators
 import RaftSim
+import UIState
 import Visualizer
 
 /// Lines that the user typed, or that a key stands for.
@@ -41,14 +42,15 @@ extension AttachedSession {
         do {
             let schedule = try ScheduleParser.schedule(text, defaultSetup: driver.setup)
             if !schedule.commands.isEmpty {
-                model.showError(model.l10n.say("live.oneAtATime"))
+                model.state.showError(model.l10n.say("live.oneAtATime"))
             } else if schedule.setup.hasStore, !driver.greeting.hasStore {
-                model.showError(model.l10n.say("live.noStore"))
+                model.state.showError(model.l10n.say("live.noStore"))
             } else {
                 restart(with: schedule.setup, in: &model)
             }
         } catch {
-            model.showNotice(AttachNarrator(model.l10n).message(error), of: line, isError: true)
+            model.state.showNotice(
+                AttachNarrator(model.l10n).message(error), of: line, isError: true)
         }
         return true
     }

@@ -32,7 +32,7 @@ extension AttachedSession {
             announce(in: &model)
         } catch {
             driver.discardSteps(after: stepCount)
-            if !announce(in: &model) { model.showNotice(error) }
+            if !announce(in: &model) { model.state.showNotice(error) }
         }
     }
 

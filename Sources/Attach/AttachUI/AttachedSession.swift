@@ -1,18 +1,21 @@
 import AttachCore
 import AttachReports
+import Controls
 import Debugger
 import Localization
 import Narrators
 import RaftSim
+import UIState
 import Visualizer
 
 /// Connects the screen to the user's code: its keys and commands, its findings, and rebuilding.
 ///
 /// It is `Sendable` only because the model is. The main loop is its only caller.
-package final class AttachedSession: ClusterBackend, @unchecked Sendable {
+package final class AttachedSession: ClusterBackend, BackendFacts, @unchecked Sendable {
     package typealias Build = () throws(AttachedCode.BuildFailure) -> AttachedCode
 
     private(set) var runner: AttachedRunner
+    package var facts: any BackendFacts { self }
     package var nodes: (any AttachedNodes)? { runner }
     var driver: ClusterDriver { runner.driver }
 
@@ -48,7 +51,7 @@ package final class AttachedSession: ClusterBackend, @unchecked Sendable {
             model.backend = AttachedSession(
                 driver, name: name, isCommand: isCommand, showsNotes: showsNotes
             ) { inBackground?(build) ?? BackgroundBuild(build) }
-            model.highlightChanges()
+            model.state.highlightChanges()
             return model
         } catch {
             throw AttachedCode.BuildFailure(error.message(l10n))
@@ -70,7 +73,7 @@ package final class AttachedSession: ClusterBackend, @unchecked Sendable {
         driver.longTask = model.source?.longTask
         if model.world.stoppingFinding != nil { openedBranch = model.history.current }
         // A new page would interrupt a line that is being typed.
-        if let build = runningBuild, model.input.prompt == nil {
+        if let build = runningBuild, model.modes.prompt == nil {
             if let outcome = build.outcome() {
                 runningBuild = nil
                 replay(on: outcome, in: &model)
@@ -105,22 +108,22 @@ package final class AttachedSession: ClusterBackend, @unchecked Sendable {
         let finding = model.world.missteps.last
         announced = (driver.stepCount, driver.departures, finding)
         if let failure = runner.failure.take() {
-            model.pause()
-            model.showError(failure.message(l10n))
+            model.state.pause()
+            model.state.showError(failure.message(l10n))
         } else if driver.departures > before.departures {
-            model.pause()
-            model.showError(l10n.say("live.notRepeatable"))
+            model.state.pause()
+            model.state.showError(l10n.say("live.notRepeatable"))
         } else if driver.stepCount > before.steps, model.world.stoppingFinding != nil {
-            model.showFailedStore()
+            model.state.showFailedStore()
             let keys = (l10n.key(.why), l10n.key(.rebuild), l10n.key(.overrule))
             // The headline has the finding.
-            model.showNotice(
+            model.state.showNotice(
                 l10n.say(
                     "live.afterFinding", "why" => keys.0, "rebuild" => keys.1, "goOn" => keys.2))
         } else if let finding, finding.isDoubtful, finding != before.finding,
             driver.stepCount > before.steps
         {
-            model.showNotice(l10n.say("live.warning", "finding" => finding.says))
+            model.state.showNotice(l10n.say("live.warning", "finding" => finding.says))
         } else {
             return false
         }
@@ -133,7 +136,7 @@ package final class AttachedSession: ClusterBackend, @unchecked Sendable {
 
     /// Starts a build. Until it ends, the session goes on with the code that it has.
     package func requestBuild(in model: inout Model) {
-        model.pause()
+        model.state.pause()
         runningBuild?.cancel()
         runningBuild = startBuild()
         showBuilding(in: &model)
@@ -141,17 +144,17 @@ package final class AttachedSession: ClusterBackend, @unchecked Sendable {
 
     package func cancelBuild(in model: inout Model) {
         runningBuild.take()?.cancel()
-        model.showNotice(model.l10n.say("live.buildCanceled"))
+        model.state.showNotice(model.l10n.say("live.buildCanceled"))
     }
 
     private func showBuilding(in model: inout Model) {
-        model.showNotice(model.l10n.say("live.building", "name" => name))
+        model.state.showNotice(model.l10n.say("live.building", "name" => name))
     }
 
     private func replay(on outcome: BackgroundBuild.Outcome, in model: inout Model) {
         let l10n = model.l10n
-        model.pause()
-        model.clearNotice()
+        model.state.pause()
+        model.state.clearNotice()
         let code: AttachedCode
         do { code = try outcome.get() } catch {
             let lines = error.message.split(separator: "\n", omittingEmptySubsequences: false).map(
@@ -177,7 +180,7 @@ package final class AttachedSession: ClusterBackend, @unchecked Sendable {
             let verdict = result.verdict + warning + (moved ?? []) + notes
             model.open(page(l10n.say("live.rebuilt"), verdict))
         } catch .canceled {
-            model.showNotice(l10n.say("live.buildCanceled"))
+            model.state.showNotice(l10n.say("live.buildCanceled"))
         } catch {
             model.open(page(l10n.say("live.buildFailed"), [error.message(l10n)]))
         }
@@ -188,9 +191,9 @@ package final class AttachedSession: ClusterBackend, @unchecked Sendable {
         let new = ClusterDriver(driver.code, setup, ignoring: driver.ignoredRules, model.l10n)
         do {
             show(try new.newSession(), of: new, in: &model)
-            model.showNotice(model.l10n.say("notice.newCluster", count: setup.nodeCount))
+            model.state.showNotice(model.l10n.say("notice.newCluster", count: setup.nodeCount))
         } catch {
-            model.showError(error.message(model.l10n))
+            model.state.showError(error.message(model.l10n))
         }
     }
 

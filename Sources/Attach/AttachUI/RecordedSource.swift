@@ -4,6 +4,7 @@ import AttachTrials
 import Localization
 import Narrators
 import RaftSim
+import UIState
 import Visualizer
 
 /// Writes the parts of recorded steps that hold their source. AttachedSessions.md describes them.

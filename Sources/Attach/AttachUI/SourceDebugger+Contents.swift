@@ -5,18 +5,19 @@ import Localization
 import Narrators
 import RaftSim
 import TerminalUI
+import UIState
 import Visualizer
 
 /// What the Source pane, the node's card and the message inspector show.
 extension SourceDebugger {
-    package func listing(in model: Model) -> SourceListing {
-        follow(model)
-        let (l10n, format, arrow) = (model.l10n, SourceFormatter(model.l10n), model.glyphs.arrow)
+    package func listing(in state: ScreenState) -> SourceListing {
+        follow(state)
+        let (l10n, format, arrow) = (state.l10n, SourceFormatter(state.l10n), state.glyphs.arrow)
         let omissions = driver?.code.tracer.omissions(l10n) ?? []
-        guard let trace, !trace.lines.isEmpty, problem(in: model) == nil else {
+        guard let trace, !trace.lines.isEmpty, problem(in: state) == nil else {
             let note = l10n.say(trace?.isCut == true ? "source.leftOut" : "source.noLines")
             return SourceListing(
-                note: problem(in: model) ?? ([note] + omissions).joined(separator: " "))
+                note: problem(in: state) ?? ([note] + omissions).joined(separator: " "))
         }
         var listing = SourceListing(
             note: trace.isCut ? l10n.say("source.cut") : omissions.first ?? "")
@@ -24,7 +25,7 @@ extension SourceDebugger {
         listing.values = showsFields ? [] : values.map { format.text($0, arrow: arrow) }
         listing.selectedValue = operand
         if showsFields {
-            listing.rows = zip(fields(after: cursor.request, model), 0...).map {
+            listing.rows = zip(fields(after: cursor.request, state), 0...).map {
                 SourceListing.Row(code: $0.text, isChange: $0.isChanged, isSelected: $1 == operand)
             }
         } else {
@@ -37,35 +38,40 @@ extension SourceDebugger {
     }
 
     /// The node's fields, with the old values of those that a request of the current step changed.
-    private func fields(after request: Int, _ model: Model) -> [(text: String, isChanged: Bool)] {
+    private func fields(after request: Int, _ state: ScreenState) -> [(
+        text: String, isChanged: Bool
+    )] {
         let trace = run.trace(request)
         let writes =
-            run.requests[request].step == model.history.stepCount
+            run.requests[request].step == state.history.stepCount
             ? trace?.lines.flatMap(\.writes) ?? [] : []
         return (trace?.fields ?? []).map { field in
             var field = field
             field.old = writes.first { $0.field == field.name }?.old ?? field.text
-            let text = SourceFormatter(model.l10n).text(field, arrow: model.glyphs.arrow)
+            let text = SourceFormatter(state.l10n).text(field, arrow: state.glyphs.arrow)
             return (text, field.old != field.text)
         }
     }
 
-    package func fields(of node: NodeID, in model: Model) -> [(text: String, isChanged: Bool)] {
-        update(model)
+    package func fields(of node: NodeID, in state: ScreenState) -> [(text: String, isChanged: Bool)]
+    {
+        update(state)
         let own = run.requests.indices.filter {
-            run.requests[$0].node == node && run.requests[$0].step <= model.history.stepCount
+            run.requests[$0].node == node && run.requests[$0].step <= state.history.stepCount
         }
         let current = own.last {
-            run.requests[$0].step == model.history.stepCount && !run.requests[$0].isQuiet
+            run.requests[$0].step == state.history.stepCount && !run.requests[$0].isQuiet
         }
         guard let request = current ?? own.last,
             run.requests[request].exchange?.request.action != .crash
         else { return [] }
-        return fields(after: request, model)
+        return fields(after: request, state)
     }
 
-    package func fields(ofMessage number: Int, in model: Model) -> [(name: String, value: String)] {
-        update(model)
+    package func fields(ofMessage number: Int, in state: ScreenState) -> [(
+        name: String, value: String
+    )] {
+        update(state)
         guard let request = run.requests.lastIndex(where: { $0.sent.contains(number) }),
             let offset = run.requests[request].sent.firstIndex(of: number),
             let sent = run.trace(request)?.sent, sent.count == run.requests[request].sent.count

@@ -6,12 +6,14 @@ import Localization
 import Narrators
 import RaftSim
 import TerminalUI
+import UIState
 import Visualizer
 
 /// The state of the Source pane and what its keys do. The main loop is its only caller.
-package final class SourceDebugger: SourcePane, @unchecked Sendable {
+package final class SourceDebugger: SourcePane, SourceFacts, @unchecked Sendable {
     typealias Place = TracedRun.Place
 
+    package var facts: any SourceFacts { self }
     package var isOpen = false
     package let longTask = LongTask()
     private(set) var run = TracedRun(on: nil)
@@ -47,18 +49,18 @@ package final class SourceDebugger: SourcePane, @unchecked Sendable {
     }
 
     /// Adds the branch's new steps to `run`.
-    func update(_ model: Model) {
-        let (new, history) = ((model.backend as? AttachedSession)?.driver, model.history)
+    func update(_ state: ScreenState) {
+        let (new, history) = ((state.backend as? AttachedSession)?.driver, state.history)
         if new !== driver || history.current != branch {
             (driver, branch, stepCount, shownStep) = (new, history.current, 0, -1)
             run = TracedRun(on: new?.code.tracer.adapter)
-            run.proceeds = { [longTask, l10n = model.l10n] in
+            run.proceeds = { [longTask, l10n = state.l10n] in
                 longTask.proceeds(l10n.say("source.tracingStep", "step" => $0))
             }
             (recorded, focuses) = (RecordedSource(new == nil ? history : nil), [:])
         }
         for step in stride(from: stepCount + 1, through: history.tipStepCount, by: 1) {
-            guard let line = model.world.logLine(ofStep: step) else { break }
+            guard let line = state.world.logLine(ofStep: step) else { break }
             run.requests +=
                 driver?.details[line.number - 1].requests.map { TracedRun.Request($0, step: step) }
                 ?? recorded.requests(in: line.text, step: step)
@@ -67,21 +69,21 @@ package final class SourceDebugger: SourcePane, @unchecked Sendable {
     }
 
     /// Moves the cursor to the model's step, unless it is there.
-    func follow(_ model: Model) {
-        update(model)
-        guard shownStep != model.history.stepCount else { return }
-        (shownStep, trail) = (model.history.stepCount, [])
+    func follow(_ state: ScreenState) {
+        update(state)
+        guard shownStep != state.history.stepCount else { return }
+        (shownStep, trail) = (state.history.stepCount, [])
         let own = run.requests.indices.filter { run.requests[$0].step == shownStep }
         let request = own.last { !run.requests[$0].isQuiet } ?? own.last ?? -1
         let change = run.trace(request)?.lines.firstIndex { $0.writes.contains(where: \.isChange) }
         select(
-            focus(in: model).flatMap { own.contains($0.request) ? $0 : nil }
+            focus(in: state).flatMap { own.contains($0.request) ? $0 : nil }
                 ?? Place(request, change ?? 0))
     }
 
     /// The line at which the finding of the model's step showed.
-    func focus(in model: Model) -> Place? {
-        guard let line = model.world.logLine(ofStep: shownStep),
+    func focus(in state: ScreenState) -> Place? {
+        guard let line = state.world.logLine(ofStep: shownStep),
             let end = run.requests.lastIndex(where: { $0.step <= shownStep })
         else { return nil }
         guard let driver else {
@@ -108,7 +110,7 @@ package final class SourceDebugger: SourcePane, @unchecked Sendable {
     private func go(to place: Place, in model: inout Model, unfolds: Bool = true) {
         (shownStep, isOpen) = (run.requests[place.request].step, true)
         if shownStep != model.history.stepCount { model.show(step: shownStep) }
-        model.pause()
+        model.state.pause()
         select(place, unfolds: unfolds)
     }
 
@@ -121,21 +123,22 @@ package final class SourceDebugger: SourcePane, @unchecked Sendable {
         let continues = !breakpoints.isEmpty && [.storyForward, .storyBack].contains(action)
         // Their panes need the same room and keys.
         if [.whatIf, .nextView, .previousView].contains(action) { isOpen = false }
-        if action == .playOrPause, !breakpoints.isEmpty { follow(model) }
+        if action == .playOrPause, !breakpoints.isEmpty { follow(model.state) }
         guard isOpen || continues || [.source, .breakpoint, .editor].contains(action) else {
             return false
         }
-        follow(model)
+        follow(model.state)
         let half = max(1, model.size.height / 3)
         let moves: [Action: Int] = [
             .down: 1, .up: -1, .pageDown: half, .pageUp: -half, .halfPageDown: half,
             .halfPageUp: -half,
         ]
         switch action {
-        case _ where problem(in: model) != nil && !isOpen: model.showError(problem(in: model) ?? "")
+        case _ where problem(in: model.state) != nil && !isOpen:
+            model.state.showError(problem(in: model.state) ?? "")
         case .source where !isOpen:
             isOpen = true
-            if let place = focus(in: model) { go(to: place, in: &model) }
+            if let place = focus(in: model.state) { go(to: place, in: &model) }
         case .back where !trail.isEmpty:
             let last = trail.removeLast()
             go(to: last.place, in: &model)
@@ -155,18 +158,18 @@ package final class SourceDebugger: SourcePane, @unchecked Sendable {
         case _ where continues: continueToBreakpoint(isForward: action == .storyForward, in: &model)
         default: return false
         }
-        if longTask.isCanceled { model.showNotice(model.l10n.say("source.canceled")) }
+        if longTask.isCanceled { model.state.showNotice(model.l10n.say("source.canceled")) }
         return true
     }
 
     /// Why there are no lines; nil if there are some.
-    func problem(in model: Model) -> String? {
-        if longTask.isCanceled, trace == nil { return model.l10n.say("source.canceled") }
-        if let obstacle = run.obstacle { return SourceFormatter(model.l10n).sentence(obstacle) }
+    func problem(in state: ScreenState) -> String? {
+        if longTask.isCanceled, trace == nil { return state.l10n.say("source.canceled") }
+        if let obstacle = run.obstacle { return SourceFormatter(state.l10n).sentence(obstacle) }
         guard let tracer = driver?.code.tracer else {
-            return run.requests.isEmpty ? model.l10n.say("source.notRecorded") : nil
+            return run.requests.isEmpty ? state.l10n.say("source.notRecorded") : nil
         }
-        return tracer.adapter == nil ? tracer.problem ?? model.l10n.say("source.notSupplied") : nil
+        return tracer.adapter == nil ? tracer.problem ?? state.l10n.say("source.notSupplied") : nil
     }
 
     private func moveOperand(by change: Int) {
@@ -184,7 +187,7 @@ package final class SourceDebugger: SourcePane, @unchecked Sendable {
             request == cursor.request || run.requests[request].isQuiet
                 ? nil : run.trace(request)?.lines.indices.first
         }
-        guard let found else { return model.showNotice(model.l10n.say("source.noMoreLines")) }
+        guard let found else { return model.state.showNotice(model.l10n.say("source.noMoreLines")) }
         go(to: found, in: &model, unfolds: false)
         if change < 0 { cursor.line = visibleLines.last ?? 0 }
     }
@@ -204,7 +207,7 @@ package final class SourceDebugger: SourcePane, @unchecked Sendable {
             model.show(step: stepCount)
             guard model.world.stoppingFinding == nil else { break }
             model.perform(.step(count: 1, .event))
-            update(model)
+            update(model.state)
         }
         return nil
     }
@@ -227,21 +230,21 @@ package final class SourceDebugger: SourcePane, @unchecked Sendable {
         guard let value = values.dropFirst(operand).first?.replaced else {
             guard from.request >= 0, run.requests[from.request].isTask,
                 let place = provenance.scheduler(of: from.request)
-            else { return model.showError(l10n.say("source.noValue")) }
+            else { return model.state.showError(l10n.say("source.noValue")) }
             trail.append((from, 0))
             go(to: place, in: &model)
-            return model.showNotice(l10n.say("source.scheduled", "step" => shownStep))
+            return model.state.showNotice(l10n.say("source.scheduled", "step" => shownStep))
         }
         let isWrittenHere: Bool = run[from]?.writes.contains(where: value.overlaps) == true
         if !showsFields, isWrittenHere, let line = run[from], line.kind != .call {
             if line.operation == .take {
-                return model.showNotice(l10n.say("source.received", "name" => value.name))
+                return model.state.showNotice(l10n.say("source.received", "name" => value.name))
             }
             let isDeclaredHere: Bool =
                 value.old == nil && value.field == nil && !line.reads.contains(value)
             // An earlier write would belong to another pass of a loop.
             if isDeclaredHere {
-                return model.showError(l10n.say("source.noOrigin", "name" => value.name))
+                return model.state.showError(l10n.say("source.noOrigin", "name" => value.name))
             }
         }
         // A parameter comes from the caller, and not from an earlier line.
@@ -252,7 +255,7 @@ package final class SourceDebugger: SourcePane, @unchecked Sendable {
             !longTask.isCanceled
         else {
             let isPassed = origin?.place == from
-            return model.showError(
+            return model.state.showError(
                 l10n.say(isPassed ? "source.fromAdapter" : "source.noOrigin", "name" => value.name))
         }
         trail.append((from, showsFields ? 0 : operand))
@@ -271,21 +274,21 @@ package final class SourceDebugger: SourcePane, @unchecked Sendable {
             let step = run.requests[save.request].step
             notice += " " + l10n.say("source.lastSave", "place" => location, "step" => step)
         }
-        model.showNotice(notice)
+        model.state.showNotice(notice)
     }
 
     private func openEditor(in model: inout Model) {
         guard let folder = driver?.code.tracer.folder, let line = run[cursor], let edit
-        else { return model.showError(model.l10n.say("source.noEditor")) }
+        else { return model.state.showError(model.l10n.say("source.noEditor")) }
         model.leaveScreen { edit(folder + line.file, line.number) }
-        model.showNotice(model.l10n.say("source.edited", "key" => model.l10n.key(.rebuild)))
+        model.state.showNotice(model.l10n.say("source.edited", "key" => model.l10n.key(.rebuild)))
     }
 
     // MARK: Breakpoints
 
     package func toggleBreakpoint(_ name: String?, in model: inout Model) {
-        follow(model)
-        if let problem = problem(in: model) { return model.showError(problem) }
+        follow(model.state)
+        if let problem = problem(in: model.state) { return model.state.showError(problem) }
         if name == "off" {
             breakpoints = []
         } else if let name {
@@ -296,14 +299,14 @@ package final class SourceDebugger: SourcePane, @unchecked Sendable {
                 breakpoints = named.allSatisfy(breakpoints.contains) ? others : others + named
             } catch {
                 let omissions = driver?.code.tracer.omissions(model.l10n) ?? []
-                return model.showError(([error.reason] + omissions).joined(separator: " "))
+                return model.state.showError(([error.reason] + omissions).joined(separator: " "))
             }
         }
         let (l10n, list) = (model.l10n, breakpoints.map(\.name).joined(separator: ", "))
         let (forward, back) = (l10n.key(.storyForward), l10n.key(.storyBack))
         let all = l10n.say(
             "source.breakpoints", "list" => list, "forward" => forward, "back" => back)
-        model.showNotice(list.isEmpty ? l10n.say("source.noBreakpoints") : all)
+        model.state.showNotice(list.isEmpty ? l10n.say("source.noBreakpoints") : all)
     }
 
     private func parser(_ l10n: Localizer) -> BreakpointParser {
@@ -344,13 +347,13 @@ package final class SourceDebugger: SourcePane, @unchecked Sendable {
                 ? lines.first { Place(request, $0) > cursor }
                 : lines.last { Place(request, $0) < cursor }
         }
-        guard let found else { return model.showError(model.l10n.say("source.notReached")) }
+        guard let found else { return model.state.showError(model.l10n.say("source.notReached")) }
         stop(at: found, in: &model)
     }
 
     package func stopsPlayback(in model: inout Model) -> Bool {
         guard !breakpoints.isEmpty else { return false }
-        update(model)
+        update(model.state)
         let step = model.history.stepCount
         let own = run.requests.indices.reversed().prefix { run.requests[$0].step >= step }
         for request in own.reversed() where step != shownStep && run.requests[request].step == step
@@ -364,7 +367,8 @@ package final class SourceDebugger: SourcePane, @unchecked Sendable {
 
     private func stop(at place: Place, in model: inout Model) {
         go(to: place, in: &model)
-        model.showNotice(model.l10n.say("source.stopped", "place" => run[place]?.location ?? ""))
+        model.state.showNotice(
+            model.l10n.say("source.stopped", "place" => run[place]?.location ?? ""))
     }
 }
 

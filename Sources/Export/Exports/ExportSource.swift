@@ -1,6 +1,7 @@
 import Localization
 import Narrators
 import RaftSim
+import UIState
 import Visualizer
 
 /// A script that has been run and is ready to export: its history with every branch, and the route
@@ -115,7 +116,7 @@ package struct ExportSource: Sendable {
             if case .goal? = leg.item?.narration { true } else { false }
         }
         // The table would give away how typed logs came about.
-        let hasGivenLogs: Bool = Model.placeOfGivenLogs(in: items) != nil
+        let hasGivenLogs: Bool = TypedLogs(in: items).end != nil
         guard !history.world.isObserved, !isExercise, !hasGivenLogs else { return }
         let pauses: [ExactPlace] = pages.filter { !$0.captions.isEmpty }.map(\.moment)
         handout = try Handout(of: history, pausingAt: pauses, catalog)

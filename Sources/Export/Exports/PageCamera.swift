@@ -1,6 +1,7 @@
 import RaftSim
 import Scenes
 import TerminalUI
+import UIState
 import Visualizer
 
 /// The program's own screen as it follows a script's `look` lines and pages, for an export.
@@ -19,8 +20,8 @@ struct PageCamera {
     var picture: Model {
         var picture: Model = model
         if !isOnPage { picture.show(sharedView) }
-        if !isOnPage, leadsToRing { picture.show(picture: .ring) }
-        if let fixedPicture { picture.show(picture: fixedPicture) }
+        if !isOnPage, leadsToRing { picture.state.show(picture: .ring) }
+        if let fixedPicture { picture.state.show(picture: fixedPicture) }
         return picture
     }
 
@@ -34,8 +35,8 @@ struct PageCamera {
         history.go(to: ExactPlace(span.start, later: span.later))
         model = Model(
             showing: SessionRunner(history: history), size: settings.size, glyphs: settings.glyphs)
-        model.findGivenLogs(in: script.legs.compactMap(\.item))
-        model.setCatalog(script.catalog)
+        model.state.typedLogs = TypedLogs(in: script.legs.compactMap(\.item))
+        model.state.setCatalog(script.catalog)
         model.preferences.hasTints = settings.hasTints
         model.preferences.hasHeadlines = settings.hasHeadlines
         model.preferences.film = settings.film
@@ -44,7 +45,7 @@ struct PageCamera {
             model.preferences.chrome = Chrome.cast.inFilm
         }
         if script.hasEventCaptions || pages.allSatisfy(\.captions.isEmpty) {
-            model.preferPicture(option: nil, setting: settings.uncaptionedPicture)
+            model.state.preferPicture(option: nil, setting: settings.uncaptionedPicture)
         }
         for leg in script.legs[..<span.firstLeg] {
             if let item = leg.item { note(item) }
@@ -66,9 +67,9 @@ struct PageCamera {
     mutating func show(_ page: ScriptPage) {
         leavePage()
         go(to: page.moment)
-        model.highlightChanges()
+        model.state.highlightChanges()
         model.enter(page)
-        if page.captions.isEmpty, leadsToRing { model.show(picture: .ring) }
+        if page.captions.isEmpty, leadsToRing { model.state.show(picture: .ring) }
         if !page.captions.isEmpty { model.preferences.chrome.captionBeside = kind(of: page) }
         isOnPage = true
         lookAhead(from: page)

@@ -51,9 +51,9 @@ struct PageOpening {
         if kind == .lesson, text == Scenario.tourName { model.startTour() }
         let isLarge: Bool =
             size.width >= Self.largeWindow.width && size.height >= Self.largeWindow.height
-        model.preferPicture(option: nil, setting: isLarge && kind == .new ? .ring : nil)
+        model.state.preferPicture(option: nil, setting: isLarge && kind == .new ? .ring : nil)
         guard !moment.isEmpty, moment != "end" else { return model }
-        model.clearNotice()
+        model.state.clearNotice()
         guard let target = SessionMoment(moment), model.restore(target, within: limits) else {
             throw .error(l10n.say("host.noSuchMoment"))
         }

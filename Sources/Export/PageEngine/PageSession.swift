@@ -60,13 +60,13 @@ final class PageSession {
     private func discardIncompleteHelp() {
         guard PageHelp.hasFailed else { return }
         PageHelp.hasFailed = false
-        screen?.model.preferences.library = PageHelp.library
-        linear?.model.preferences.library = PageHelp.library
+        screen?.model.help.library = PageHelp.library
+        linear?.model.help.library = PageHelp.library
     }
 
     func save() {
-        screen?.model.recordProgress()
-        linear?.model.recordProgress()
+        screen?.model.state.recordProgress()
+        linear?.model.state.recordProgress()
     }
 
     func writeState(to json: inout JSONText) {
@@ -83,10 +83,10 @@ final class PageSession {
         json.field("id", recordings.current)
         json.field("hasWork", recordings.withWork.contains(recordings.current))
         json.field("moment", model.moment.description)
-        json.field("hasGoals", model.hasGoals)
-        json.field("isSolved", model.hasSolvedExercise)
+        json.field("hasGoals", model.state.hasGoals)
+        json.field("isSolved", model.state.hasSolvedExercise)
         json.field("mayLink", model.world.source == .simulated)
-        json.field("isTyping", model.input.isTyping)
+        json.field("isTyping", model.modes.isTyping)
         json.field("isPlaying", model.playback.isPlaying)
         json.field("hasQuit", model.hasQuit)
         if let wait, !model.hasQuit { json.field("wait", wait) }

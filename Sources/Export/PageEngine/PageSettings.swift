@@ -40,15 +40,15 @@ struct PageSettings {
     func prepare(_ model: inout Model) {
         let usual: String = background == .light ? "default-light" : "default-dark"
         let chosen: String? = Self.themes.first { $0.name == themeName }?.name
-        model.setCatalog(model.world.isObserved ? catalog.outsideOfScreen : catalog)
+        model.state.setCatalog(model.world.isObserved ? catalog.outsideOfScreen : catalog)
         model.preferences.host = .webPage
         model.preferences.themes = ThemeChoices(Self.themes, chosen: chosen ?? usual)
         model.preferences.followsBackground = chosen == nil
         model.preferences.hasMotion = hasMotion
         model.preferences.keyMap = KeyMap(Self.keys)
-        model.preferences.library = PageHelp.library
+        model.help.library = PageHelp.library
         model.preferences.layout = .rows
         model.preferences.newClusterOptions = .ofTerminalSession
-        model.showFailedStore()
+        model.state.showFailedStore()
     }
 }

@@ -64,7 +64,7 @@ struct IncidentMoment {
         guard var model = walkthrough.map({ Model(walkthrough: $0) }) else { return nil }
         model.begin(watching: mark)
         let renamed = zip(short, names).filter { $0 != $1 }.map { " \($0) = \($1)" }
-        model.showNotice(
+        model.state.showNotice(
             narrator.say("incident.screen.moment", "time" => mark) + renamed.joined(separator: ","))
         return model
     }

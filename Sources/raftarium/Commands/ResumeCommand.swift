@@ -83,20 +83,23 @@ struct ResumeCommand: ParsableCommand {
         let (name, copy) = (url.lastPathComponent, recording.url.lastPathComponent)
         let engine = model.world.setup.engine
         if locked == nil {
-            model.showNotice(model.l10n.say("cli.resume.inUse", "name" => name, "copy" => copy))
+            model.state.showNotice(
+                model.l10n.say("cli.resume.inUse", "name" => name, "copy" => copy))
         } else if isUTF16 {
-            model.showNotice(model.l10n.say("cli.resume.utf16", "name" => name, "copy" => copy))
+            model.state.showNotice(
+                model.l10n.say("cli.resume.utf16", "name" => name, "copy" => copy))
         } else if file == nil {
-            model.showNotice(model.l10n.say("cli.resume.readOnly", "name" => name, "copy" => copy))
+            model.state.showNotice(
+                model.l10n.say("cli.resume.readOnly", "name" => name, "copy" => copy))
         } else if model.world.setup.isOnEarlierEngine {
-            model.showNotice(
+            model.state.showNotice(
                 model.l10n.say(
                     "cli.resume.goesOnEarlier", "name" => name, "engine" => engine.rawValue))
         } else {
-            model.showNotice(model.l10n.say("cli.resume.goesOn", "name" => name))
+            model.state.showNotice(model.l10n.say("cli.resume.goesOn", "name" => name))
         }
         if let empty = empty.first {
-            model.showNotice(
+            model.state.showNotice(
                 model.l10n.say(
                     "cli.resume.skipsEmpty", "empty" => empty.lastPathComponent, "name" => name))
         }
@@ -120,7 +123,7 @@ struct ResumeCommand: ParsableCommand {
         var model = Model(runner: runner, otherwise: ClusterSetup())
         appearance.setLanguage(of: &model)
         model.offerLibrary()
-        if appearance.display.picture == nil { model.continueWithLastPicture() }
+        if appearance.display.picture == nil { model.state.continueWithLastPicture() }
         return model
     }
 }

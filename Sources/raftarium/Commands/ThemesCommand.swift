@@ -3,6 +3,7 @@ import Localization
 import Narrators
 import Platform
 import TerminalUI
+import UIState
 import Visualizer
 
 /// `raftarium themes`: lists the themes that `--theme` accepts.

@@ -92,7 +92,7 @@ struct WatchCommand: ParsableCommand, ValidatedCommand {
             throw reportError(say("cli.watch.noChapter", "name" => from, "names" => list))
         }
         try rejectOverriddenOptions(in: model)
-        if let notice { model.showNotice(notice) }
+        if let notice { model.state.showNotice(notice) }
         try appearance.checkTerminal()
         let recorder = Recorder(
             folder: StateFolder(), url: record.map { URL(fileURLWithPath: $0) })

@@ -4,9 +4,11 @@ import ContentLibrary
 import CursesTerminal
 import Localization
 import Narrators
+import Panes
 import Platform
 import RaftSim
 import TerminalUI
+import UIState
 import Visualizer
 
 /// How the screen looks and what it keeps, for every subcommand that opens it.
@@ -50,7 +52,7 @@ struct AppearanceOptions: ParsableArguments {
 
     /// Attached code and logs have the command line's language.
     func setLanguage(of model: inout Model) {
-        model.setCatalog(model.world.isObserved ? l10n.catalog : screenLanguage.catalog)
+        model.state.setCatalog(model.world.isObserved ? l10n.catalog : screenLanguage.catalog)
     }
 
     /// Shows the model until the user quits, and records their actions.
@@ -67,13 +69,13 @@ struct AppearanceOptions: ParsableArguments {
             model.source = SourceDebugger(edit: Editor.configured?.open)
         }
         model.preferences.newClusterOptions = newClusterOptions
-        model.searches.executor = .threads()
+        model.state.searches.executor = .threads()
         // A log's screen has no list of lessons, but `:shortest` opens the story of its finding.
-        model.searches.storedStory = { ScenarioLibrary.story(of: $0.name).text }
+        model.state.searches.storedStory = { ScenarioLibrary.story(of: $0.name).text }
         for problem in ProgramLanguage.current.problems { printError(problem) }
         let appearance = try ResolvedAppearance(self)
         appearance.prepare(&model, showsStats: stats)
-        model.showFailedStore()
+        model.state.showFailedStore()
         let name = CursesTerminal.name
         let isOnDisk: Bool = !noRecord && model.runner.isRecorded
         CrashMessage.prepare(recording: isOnDisk ? recorder.url : nil, terminal: name)
@@ -127,10 +129,10 @@ struct AppearanceOptions: ParsableArguments {
         } else if recorder.hasWritten {
             let file = recorder.url.path.shellQuoted
             printOut(
-                model.backend.nodes == nil
+                model.state.backend.nodes == nil
                     ? say("cli.look.resume", "file" => file)
                     : say("cli.look.replay", "file" => file))
-            for line in recorder.exportAdvice(hasCaptions: model.hasUserCaptions) {
+            for line in recorder.exportAdvice(hasCaptions: model.state.hasUserCaptions) {
                 printOut(line)
             }
         }

@@ -4,6 +4,7 @@ import Narrators
 import Platform
 import RaftSim
 import TerminalUI
+import UIState
 import Visualizer
 
 /// A decision about the screen and the reason for it. `raftarium info` shows both.

@@ -2,6 +2,7 @@ import Localization
 import Narrators
 import RaftSim
 import TerminalUI
+import UIState
 import Visualizer
 
 /// The user's settings from the configuration file. All of them are optional.

@@ -2,6 +2,7 @@ import Localization
 import Narrators
 import RaftSim
 import TerminalUI
+import UIState
 import Visualizer
 
 /// One setting: its name, the values it accepts, and the comment that `--print-config` gives it.

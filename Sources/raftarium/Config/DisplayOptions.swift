@@ -3,6 +3,7 @@ import Localization
 import Narrators
 import RaftSim
 import TerminalUI
+import UIState
 import Visualizer
 
 /// The options that decide how the screen looks. `raftarium info` shows their effect.

@@ -3,6 +3,7 @@ import Localization
 import Narrators
 import Platform
 import TerminalUI
+import UIState
 import Visualizer
 
 /// The appearance of the screen, decided from the flags, the configuration and terminal queries.
@@ -109,7 +110,7 @@ struct ResolvedAppearance {
         model.preferences.themes = ThemeChoices(
             library.entries, broken: library.broken, chosen: themeName)
         model.preferences.keyMap = KeyMap(config.keys)
-        model.preferences.library = .builtIn
+        model.help.library = .builtIn
         model.preferences.configFile = folder.file.pathFromHome
         model.preferences.layout = plan.layout.value
         model.preferences.rules = model.preferences.rules ?? config.rules
@@ -119,12 +120,12 @@ struct ResolvedAppearance {
         model.preferences.keepsRecordings = keepsRecordings
         model.preferences.usesMouse = plan.usesMouse.value
         model.preferences.followsBackground = plan.followsBackground
-        model.prefer(speed: config.speed, detail: config.detail, words: config.words)
-        model.preferPicture(option: plan.flags.picture, setting: config.picture)
+        model.state.prefer(speed: config.speed, detail: config.detail, words: config.words)
+        model.state.preferPicture(option: plan.flags.picture, setting: config.picture)
         model.announceLessonRules()
         guard let first = problems.first else { return }
         let rest = problems.count - 1
-        model.showNotice(
+        model.state.showNotice(
             rest > 0 ? say("cli.look.moreProblems", count: rest, "first" => first) : first,
             isError: true)
     }

@@ -2,6 +2,7 @@ import Localization
 import Narrators
 import Platform
 import TerminalUI
+import UIState
 import Visualizer
 
 /// All themes by name: the built-in ones, and the user's own from a folder.

@@ -11,12 +11,12 @@ final class ClassProgress {
 
     /// Call it after every change, so that closing the window loses nothing.
     func follow(_ model: inout Model, recordedIn file: URL) {
-        if model.hasGoals { model.nameHandIn(file.pathFromHome) }
-        if model.hasSolvedExercise, !solutions.contains(where: { $0.file == file }) {
+        if model.state.hasGoals { model.state.nameHandIn(file.pathFromHome) }
+        if model.state.hasSolvedExercise, !solutions.contains(where: { $0.file == file }) {
             solutions.append((model.lessonState.source ?? file.lastPathComponent, file))
         }
         let page: Bookmark.Page? = page(in: model)
-        let caption: Int? = model.revisitedPage
+        let caption: Int? = model.state.revisitedPage
         let isNeeded: Bool = page != nil || caption != nil
         let new: Bookmark? =
             isNeeded ? Bookmark(page: page, recording: file.path, caption: caption) : nil
@@ -25,11 +25,11 @@ final class ClassProgress {
     }
 
     private func page(in model: Model) -> Bookmark.Page? {
-        guard let source = model.lessonState.source, model.isReadingLesson else { return nil }
+        guard let source = model.lessonState.source, model.state.isReadingLesson else { return nil }
         // Between two pages, the last one holds.
         let former: Int? = bookmark?.page?.source == source ? bookmark?.page?.number : nil
         let rules: [String] = model.preferences.rules.map { ["--rules", $0.rawValue] } ?? []
-        let picture: [String] = model.lessonPicture == .ring ? ["--picture", "ring"] : []
+        let picture: [String] = model.state.lessonPicture == .ring ? ["--picture", "ring"] : []
         return Bookmark.Page(
             source: source, number: model.lessonState.pageNumber ?? former ?? 1,
             options: (model.preferences.layout == .hall ? ["--hall"] : []) + picture + rules)

@@ -1,5 +1,6 @@
 import ArgumentParser
 import CursesTerminal
+import LinearUI
 import Localization
 import Narrators
 import Platform
@@ -38,7 +39,7 @@ struct LinearLoop {
         }
     }
 
-    var hasUserCaptions: Bool { app.model.hasUserCaptions }
+    var hasUserCaptions: Bool { app.model.state.hasUserCaptions }
 
     mutating func run() {
         emit(app.open())

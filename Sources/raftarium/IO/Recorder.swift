@@ -2,6 +2,7 @@ import Localization
 import Narrators
 import Platform
 import RaftSim
+import UIState
 import Visualizer
 
 /// Records the user's actions as they happen. Each new cluster starts its own recording.
@@ -105,7 +106,8 @@ final class Recorder {
     ///
     /// A user who has turned recording off expects to lose the actions, but not what they wrote.
     func takeLossWarning(for model: Model) -> String? {
-        let losesCaptions: Bool = !writesToDisk && model.hasUserCaptions && file.hasGrownSinceNotice
+        let losesCaptions: Bool =
+            !writesToDisk && model.state.hasUserCaptions && file.hasGrownSinceNotice
         if file.hasWorkAtRisk || losesCaptions {
             file.acceptRisk()
             return l10n.say("notice.wouldLoseWork")

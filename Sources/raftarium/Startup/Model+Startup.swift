@@ -5,6 +5,7 @@ import Localization
 import Narrators
 import RaftSim
 import TerminalUI
+import UIState
 import Visualizer
 
 /// How a session starts, in a terminal and in a web page: the browser engine compiles this folder.
@@ -33,18 +34,20 @@ extension Model {
         lessonState.lessonName = lessonName
         switch start {
         case .end:
-            highlightChanges()
-            showNotice(l10n.say("cli.watch.isEnd", "name" => name))
+            state.highlightChanges()
+            state.showNotice(l10n.say("cli.watch.isEnd", "name" => name))
         case .start: update(.goStart)
         // How the logs came about is the reader's question.
-        case .presentation where hasGivenLogs:
-            _ = begin(at: Self.markOfGivenLogs)
-            clearNotice()
+        case .presentation where state.typedLogs.end != nil:
+            _ = begin(at: TypedLogs.mark)
+            state.clearNotice()
         case .presentation:
-            if !isPresenting { showNotice(l10n.say("cli.watch.noCaptions", "name" => name)) }
+            if !state.isPresenting {
+                state.showNotice(l10n.say("cli.watch.noCaptions", "name" => name))
+            }
         }
         if start != .end, lessonName == nil, let note = world.earlierEngineNotice(l10n) {
-            showNotice(note)
+            state.showNotice(note)
         }
     }
 
@@ -61,13 +64,13 @@ extension Model {
         lessonState.scriptExtent = ScriptExtent(of: history)
         guard let failure else { return }
         let reason: String = ErrorFormatter(l10n).message(failure)
-        showNotice(l10n.say("cli.watch.fails", "name" => name, "reason" => reason))
+        state.showNotice(l10n.say("cli.watch.fails", "name" => name, "reason" => reason))
     }
 
     /// Gives the model the built-in tour, lessons and counterexamples, in its language.
     mutating func offerLibrary() {
         let catalog: MessageCatalog = l10n.catalog
-        offerTour {
+        state.offerTour {
             let script: Session? = ScenarioLibrary.named(Scenario.tourName).flatMap {
                 try? SessionParser().parse(Array($0.text(in: catalog).utf8))
             }
@@ -80,7 +83,7 @@ extension Model {
                     style: group.style.flatMap(LessonGroup.Style.init) ?? .shelf,
                     lessons: group.scenarios.map { Lesson($0, of: group, in: catalog) })
             })
-        searches.storedStory = { ScenarioLibrary.story(of: $0.name).text }
+        state.searches.storedStory = { ScenarioLibrary.story(of: $0.name).text }
     }
 }
 

@@ -1,6 +1,9 @@
 import RaftSim
 import TerminalUI
 
+@testable import Controls
+@testable import Panes
+@testable import UIState
 @testable import Visualizer
 
 /// Records a walkthrough with random keys, and remembers the screen at each caption.
@@ -46,7 +49,7 @@ struct RandomAuthor {
         if lasts, model.history.exactPlace != model.history.exactTip { return }
         press(phrase)
         while model.isSearching { model.advanceSearch() }
-        while model.input.prompt != nil || model.input.overlay != nil
+        while model.modes.prompt != nil || model.modes.overlay != nil
             || model.selection.focus == .history
         { press("⎋") }
     }
@@ -60,7 +63,7 @@ struct RandomAuthor {
             lines += model.takeRecord()
             // On an action, this would start a what-if, after which captions are no longer checked.
             if key == "=", model.selection.entry?.narrated == nil { return }
-            if key == ";" || key == "p" && keys.first == "p", model.input.prompt == nil { return }
+            if key == ";" || key == "p" && keys.first == "p", model.modes.prompt == nil { return }
         }
     }
 }

@@ -2,6 +2,9 @@ import Narrators
 import RaftSim
 import Testing
 
+@testable import Controls
+@testable import Panes
+@testable import UIState
 @testable import Visualizer
 
 @Suite("Quoting errors")

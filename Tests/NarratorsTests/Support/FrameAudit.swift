@@ -1,9 +1,12 @@
 import RaftSim
 import TerminalUI
 
+@testable import Controls
 @testable import Narrators
 @testable import NodeTable
+@testable import Panes
 @testable import PictureParts
+@testable import UIState
 @testable import Visualizer
 
 /// Steps through a run with the keys, and reads from each frame whether it shows its history row.
@@ -18,18 +21,18 @@ struct FrameAudit {
         for command in commands { _ = runner.run(SessionLine(command)) }
         model = Model(runner: runner, otherwise: ClusterSetup())
         model.handle(.resize(Size(width: 200, height: 60)))
-        model.pin(.rows)
+        model.state.pin(.rows)
     }
 
     mutating func run() {
         model.update(.goStart)
         for _ in 0..<60 where !model.history.isAtTip {
-            let (forecast, first) = (model.playback.forecast, model.story.rows.endIndex)
+            let (forecast, first) = (model.playback.forecast, model.state.story.rows.endIndex)
             model.update(.stepForward)
-            let rows = model.story.rows[first...].filter {
+            let rows = model.state.story.rows[first...].filter {
                 $0.level == .story && $0.time == model.history.events.last?.time
             }
-            var events = rows.map { model.story.events[$0.headline] }
+            var events = rows.map { model.state.story.events[$0.headline] }
             // A vote's stop comes after the vote, when the reply is sent.
             let subject = model.player.subject?.news
             if let subject, subject.milestone == .voteGranted { events.append(subject) }
@@ -44,11 +47,11 @@ struct FrameAudit {
             if let event = events.last { check(event) }
         }
         for _ in 0..<10 {
-            guard let row = model.story.lastRow(at: .story) else { return }
+            guard let row = model.state.story.lastRow(at: .story) else { return }
             let current = model.player.key(ofRow: row)
             model.player.halt(model.l10n)
             model.update(.storyBack)
-            if model.story.lastRow(at: .story).flatMap(model.player.key) == current {
+            if model.state.story.lastRow(at: .story).flatMap(model.player.key) == current {
                 wrong.append("a step back stays at the same row")
             }
         }
@@ -83,7 +86,7 @@ struct FrameAudit {
 
     /// The text of a node's lines, with single blanks between the words.
     private func band(of node: NodeID) -> String {
-        guard let layout = model.layout,
+        guard let layout = model.state.layout,
             let rows = NodeTableView(model, layout)?.layout.band(of: node)?.rows
         else { return "" }
         var buffer = ScreenBuffer(size: model.size)

@@ -1,6 +1,9 @@
 import RaftSim
 
+@testable import Controls
 @testable import Narrators
+@testable import Panes
+@testable import UIState
 @testable import Visualizer
 
 /// What each page of a `why` chain says, checked against the contents of the messages. That does
@@ -14,14 +17,15 @@ extension GroundTruth {
         model.selection.focus = .why
         var named: Event?
         for page in 1...Self.chainLength {
-            guard let index = model.explainedRowNumber else { return (page - 1, nil) }
+            guard let index = model.state.explainedRowNumber else { return (page - 1, nil) }
             let why = WhyViewModel(index, in: model)
             guard confirms(why, named: named) else {
                 return (page, "\(why.subject): \(why.sentence) / \(why.causeSentence)")
             }
             model.followCause()
-            guard let cause = why.cause.event, model.why.path.leads(to: model.selectedRow),
-                model.selectedRow != index
+            guard let cause = why.cause.event,
+                model.state.why.path.leads(to: model.state.selectedRow),
+                model.state.selectedRow != index
             else { return (page, nil) }
             named = cause
         }

@@ -1,7 +1,10 @@
-@testable import SideViews
-import TestSupport
 import RaftSim
+import TestSupport
 
+@testable import Controls
+@testable import Panes
+@testable import SideViews
+@testable import UIState
 @testable import Visualizer
 
 /// What the request view says, checked against the disks, the network and the commits.

@@ -2,9 +2,12 @@ import Foundation
 import RaftSim
 import TestSupport
 
+@testable import Controls
 @testable import Exports
 @testable import Narrators
+@testable import Panes
 @testable import Scenes
+@testable import UIState
 @testable import Visualizer
 
 /// Compares what several views show of one run with facts that it works out by brute force.
@@ -32,7 +35,7 @@ struct ViewAudit {
             try updatePage(changedAt: PageState.nodes(changedBy: events))
         }
         wrong = []
-        let table = model.overview
+        let table = model.state.overview
         for id in truth.all {
             checkRole(of: id, table, model)
             checkLog(of: id, table, model)
@@ -86,7 +89,7 @@ struct ViewAudit {
         expect(pageValue("k", of: id), conflict ?? 0, "\(id)'s conflict on the web")
         expect(pageValue("s", of: id), lastWritten, "\(id)'s disk on the web")
 
-        let notes = model.facts(of: id).details(of: .log)
+        let notes = model.state.facts(of: id).details(of: .log)
         func firstIndex(in lines: [String], _ words: String) -> LogIndex? {
             lines.first { $0.contains(words) }?.split { !$0.isNumber }.first.flatMap { Int($0) }
         }
@@ -158,6 +161,6 @@ struct ViewAudit {
         if !isSending, inGrid?.isOnItsWay == true, inGrid?.attempt.sender != leader { return }
         expect(inGrid?.attempt.position, transfer.position, "\(id)'s snapshot in the grid")
         let note: String = inGrid.map { SnapshotFormatter($0, model.l10n).status } ?? ""
-        expect(model.facts(of: id).details(of: .known).contains(note), true, note)
+        expect(model.state.facts(of: id).details(of: .known).contains(note), true, note)
     }
 }

@@ -3,6 +3,9 @@ import TerminalUI
 import TestSupport
 import Testing
 
+@testable import Controls
+@testable import Panes
+@testable import UIState
 @testable import Visualizer
 
 @Suite("Searching from the UI")
@@ -25,7 +28,7 @@ struct InteractiveSearchTests {
         for step in 1...3 {
             #expect(model.world.leader == nil)
             model.handle(.character("s"))
-            #expect(model.captions.last?.text.hasPrefix("Step \(step) of 3") == true)
+            #expect(model.state.captions.last?.text.hasPrefix("Step \(step) of 3") == true)
         }
         #expect(model.world.leader == NodeID(2) && model.history.branch.name == "can-1")
         let replayed = try Walkthrough(script: model.takeRecord().joined(separator: "\n"))
@@ -49,7 +52,7 @@ struct InteractiveSearchTests {
         for _ in 0..<3 { model.advanceSearch() }
         model.handle(.character("s"))
         model.handle(.escape)
-        guard let page = model.input.page else {
+        guard let page = model.modes.page else {
             return #expect(Bool(false), "no page")
         }
         #expect(page.lines.first?.hasPrefix("inconclusive: not found within 3 steps") == true)
@@ -85,7 +88,7 @@ struct InteractiveSearchTests {
         let sentence = String(repeating: "n1 asks. ", count: 15) + "Done."
         var model = model(after: ["say \"\(sentence)\"", "present"])
         model.handle(.resize(Size(width: 80, height: 24)))
-        model.pin(.rows)
+        model.state.pin(.rows)
         var buffer = ScreenBuffer(size: Size(width: 80, height: 2), glyphs: model.glyphs)
         HeadlineView(model: model).render(in: buffer.bounds, on: &buffer)
         #expect(!model.playback.isPlaying)

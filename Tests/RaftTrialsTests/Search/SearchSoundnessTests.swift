@@ -2,7 +2,10 @@ import RaftSim
 import RaftTrials
 import Testing
 
+@testable import Controls
 @testable import Debugger
+@testable import Panes
+@testable import UIState
 @testable import Visualizer
 
 @Suite("A search never gives a wrong or unexplained no")
@@ -89,7 +92,7 @@ struct SearchSoundnessTests {
         arguments: ["campaign", "deliver", "set", "branch"])
     func exercise(forbidden: String) {
         let model = model(after: "forbid \(forbidden)", "can leader == n3")
-        guard let page = model.input.page else {
+        guard let page = model.modes.page else {
             return #expect(Bool(false), "no page: \(model.input.notice?.text ?? "")")
         }
         #expect(page.lines[0].hasPrefix("yes") && page.lines[1].contains(forbidden))

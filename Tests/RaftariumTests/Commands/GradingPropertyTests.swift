@@ -4,6 +4,9 @@ import TerminalUI
 import TestSupport
 import Testing
 
+@testable import Controls
+@testable import Panes
+@testable import UIState
 @testable import Visualizer
 @testable import raftarium
 
@@ -56,7 +59,7 @@ struct GradingPropertyTests {
                     fewestActions = min(result.inputs, fewestActions ?? .max)
                 }
             }
-            if model.input.prompt != nil { model.handle(.escape) }
+            if model.modes.prompt != nil { model.handle(.escape) }
         }
 
         mutating func handIn() throws -> ScriptSource {
@@ -111,6 +114,6 @@ struct GradingPropertyTests {
         #expect(walkthrough.goals.first?.reached?.time == Duration(microseconds: 900_000))
         var model = Model(walkthrough: walkthrough)
         model.handle(.end)
-        #expect(model.hasSolvedExercise)
+        #expect(model.state.hasSolvedExercise)
     }
 }

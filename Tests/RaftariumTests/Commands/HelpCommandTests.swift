@@ -5,6 +5,9 @@ import RaftSim
 import TestSupport
 import Testing
 
+@testable import Controls
+@testable import Panes
+@testable import UIState
 @testable import Visualizer
 @testable import raftarium
 
@@ -249,9 +252,9 @@ struct HelpCommandTests {
     func insideTheProgram() throws {
         let scenario = try #require(ScenarioLibrary.named("split-vote"))
         var model = try LessonPresentationTests.model(scenario)
-        model.preferences.library = HelpLibrary.builtIn
+        model.help.library = HelpLibrary.builtIn
         model.acceptCommand("help prevote")
-        #expect(model.input.overlay?.unwrapped(as: HelpOverlay.self)?.question == "prevote")
+        #expect(model.modes.overlay?.unwrapped(as: HelpOverlay.self)?.question == "prevote")
         #expect(model.preferences.reply?.offer == .lesson("rejoin-with-prevote"))
         // `stop` is the program's own word: its page is all that there is to say.
         #expect(HelpCommandTests.answer("stop").hasPrefix("stop when"))

@@ -6,7 +6,10 @@ import RaftSim
 import TestSupport
 import Testing
 
+@testable import Controls
+@testable import Panes
 @testable import Scenes
+@testable import UIState
 @testable import Visualizer
 @testable import raftarium
 
@@ -136,7 +139,7 @@ struct HelpLookupTests {
     func examples() {
         #expect(index.entries.filter { $0.kind == .option && $0.lines.isEmpty }.map(\.id) == [])
         for line in HelpText.wordings.flatMap(\.lines).map({ String($0.dropFirst()) }) {
-            guard PromptQuery.screenQuery(named: String(line.prefix { $0 != " " })) == nil else {
+            guard Query(rawValue: String(line.prefix { $0 != " " })) == nil else {
                 continue
             }
             let cluster = line.hasPrefix("cluster") ? "" : "cluster nodes=5\n"

@@ -4,7 +4,10 @@ import TerminalUI
 import TestSupport
 import Testing
 
+@testable import Controls
 @testable import NodeRing
+@testable import Panes
+@testable import UIState
 @testable import Visualizer
 @testable import raftarium
 
@@ -39,7 +42,8 @@ struct CoursePictureTests: LessonPaging {
             #expect(isRing == pages.map { $0.selection.picture == .ring }, "\(size)")
             #expect(zip(isRing, isRing.dropFirst()).count(where: !=) <= 1)
             for model in pages {
-                guard let ring = model.layout.flatMap(model.picture) as? NodeRingView else {
+                guard let ring = model.state.layout.flatMap(model.state.picture) as? NodeRingView
+                else {
                     continue
                 }
                 let drawn: ScreenBuffer = buffer(of: model)
@@ -60,10 +64,10 @@ struct CoursePictureTests: LessonPaging {
         arguments: TinyKVCourseTests.names)
     func subjects(name: String) throws {
         for model in try Self.sizes.flatMap({ try screens(name, size: $0) }) {
-            guard let focus = model.focusedPage?.focus,
+            guard let focus = model.state.focusedPage?.focus,
                 !focus.fields.isDisjoint(with: [.ready, .disk])
             else { continue }
-            let (drawn, layout) = (buffer(of: model), try #require(model.layout))
+            let (drawn, layout) = (buffer(of: model), try #require(model.state.layout))
             let pane: Rect = layout.inside(try #require(layout.slots.last))
             let cells = (pane.y..<pane.maxY).flatMap { y in
                 (pane.x..<pane.maxX).map { drawn[$0, y] }
@@ -81,8 +85,8 @@ struct CoursePictureTests: LessonPaging {
     )
     func hall(name: String) throws {
         for var model in try pages(name) {
-            if model.hasOpenQuestion { model.handle(.pageDown) }
-            let (drawn, layout) = (buffer(of: model), try #require(model.layout))
+            if model.state.hasOpenQuestion { model.handle(.pageDown) }
+            let (drawn, layout) = (buffer(of: model), try #require(model.state.layout))
             #expect(drawn.text(in: layout.largeHeadline).contains("█"), "\(drawn.text)")
             let last: String = drawn.text(in: layout.bottom)
             #expect(last.contains(/pgdn .* page \d+ of \d+/) && !last.contains("rules"))
@@ -94,7 +98,7 @@ struct CoursePictureTests: LessonPaging {
         let lesson: Scenario = try #require(ScenarioLibrary.named("an-election"))
         var model: Model = try LessonPresentationTests.model(lesson)
         model.lessonState.summary = lesson.summary
-        #expect(model.captions.map(\.text) == [lesson.title, lesson.summary])
+        #expect(model.state.captions.map(\.text) == [lesson.title, lesson.summary])
         #expect(model.selection.picture == .ring)
     }
 

@@ -3,6 +3,9 @@ import TerminalUI
 import TestSupport
 import Testing
 
+@testable import Controls
+@testable import Panes
+@testable import UIState
 @testable import Visualizer
 @testable import raftarium
 
@@ -55,9 +58,9 @@ struct DocScreenTests {
         var model = try command.makeModel()
         model.handle(.resize(screen.size))
         model.preferences.hasTints = true
-        model.pin(command.appearance.display.hall ? .hall : .rows)
+        model.state.pin(command.appearance.display.hall ? .hall : .rows)
         if let page = command.from { #expect(model.begin(at: page) == nil) }
-        model.pause()
+        model.state.pause()
         for key in screen.keys {
             model.handle(key == "\n" ? .enter : key == "⎋" ? .escape : .character(key))
             while model.isSearching { model.advanceSearch() }

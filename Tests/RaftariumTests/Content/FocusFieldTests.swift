@@ -6,8 +6,11 @@ import TerminalUI
 import TestSupport
 import Testing
 
+@testable import Controls
 @testable import NodeTable
+@testable import Panes
 @testable import PictureParts
+@testable import UIState
 @testable import Visualizer
 
 @Suite("A page draws each field that its focus names")
@@ -22,8 +25,8 @@ struct FocusFieldTests: LessonPaging {
             for arrangement in [Arrangement.hall, .rows] {
                 var model: Model = page
                 model.size = TerminalUI.Size(width: 80, height: 24)
-                model.pin(arrangement)
-                let table = try #require(model.layout.flatMap { NodeTableView(model, $0) })
+                model.state.pin(arrangement)
+                let table = try #require(model.state.layout.flatMap { NodeTableView(model, $0) })
                 let missing: [String] = missingParts(of: table, size: model.size)
                 #expect(missing == [], "page \(number + 1), \(arrangement)\n\(text(model))")
                 checked += 1

@@ -4,6 +4,9 @@ import TerminalUI
 import TestSupport
 import Testing
 
+@testable import Controls
+@testable import Panes
+@testable import UIState
 @testable import Visualizer
 @testable import raftarium
 
@@ -48,7 +51,7 @@ struct LessonLibraryTests: LessonPaging {
     func labTest() throws {
         var model = try list(searching: "testrejoin3b")
         model.handle(.enter)
-        let captions: [String] = model.captions.map(\.text)
+        let captions: [String] = model.state.captions.map(\.text)
         #expect(captions == ["TestRejoin3B"])
     }
 
@@ -64,7 +67,7 @@ struct LessonLibraryTests: LessonPaging {
         arguments: ScenarioLibrary.all.map(\.name).filter { $0.hasPrefix("exercise-") })
     func task(_ name: String) throws {
         var model = try #require(try pages(name).last)
-        model.pin(.rows)
+        model.state.pin(.rows)
         model.perform("isolate n2")
         let goal = try #require(model.lessonState.goals.first)
         let task: String = try #require(goal.task)
@@ -78,7 +81,7 @@ struct LessonLibraryTests: LessonPaging {
     func labelOverMessage() throws {
         var model = try pages("tinykv-2ab-append")[5]
         model.handle(.resize(Size(width: 100, height: 30)))
-        model.pin(.rows)
+        model.state.pin(.rows)
         let rows = text(model).split(separator: "\n")
         let row = try #require(rows.first { $0.contains("ErrStaleCommand") })
         #expect(!row.contains("lost"))

@@ -4,6 +4,9 @@ import TerminalUI
 import TestSupport
 import Testing
 
+@testable import Controls
+@testable import Panes
+@testable import UIState
 @testable import Visualizer
 @testable import raftarium
 
@@ -66,11 +69,11 @@ struct LessonPresentationTests {
         let stops = try #require(model.lessonState.script).stops.count
         for _ in 0..<3 * stops where model.lessonState.presentation?.nextStop != nil {
             model.handle(.pageDown)
-            var told = model.captions.map(\.text)
+            var told = model.state.captions.map(\.text)
             var seconds = 0
             while model.playback.isPlaying, seconds <= 10 {
                 model.elapse(microseconds: 1_000_000)
-                let now = model.captions.map(\.text)
+                let now = model.state.captions.map(\.text)
                 seconds = now == told ? seconds + 1 : 0
                 told = now
             }
@@ -130,7 +133,7 @@ struct LessonPresentationTests {
     func figure7() throws {
         var model = try Self.model(try #require(ScenarioLibrary.named("figure-7")))
         for stop in try #require(model.lessonState.script).stops {
-            model.travel(to: stop.place)
+            model.state.travel(to: stop.place)
             let names = model.world.partitionGroups.map { $0.map(model.l10n.name) }
             #expect(names == [["n1", "(a)", "(b)", "(c)", "(d)", "(e)", "(f)"]])
         }

@@ -4,9 +4,12 @@ import RaftSim
 import TestSupport
 import Testing
 
+@testable import Controls
 @testable import Debugger
+@testable import Panes
 @testable import Scenes
 @testable import SideViews
+@testable import UIState
 @testable import Visualizer
 @testable import raftarium
 
@@ -25,7 +28,7 @@ struct OpeningTests: LessonPaging {
     private func expectInspector(on message: Int, in model: Model) {
         var model: Model = model
         model.apply(Inspector(model: model).open(message: message))
-        let page: MessageInspection? = model.input.overlay?.unwrapped(as: MessageOverlay.self)?.page
+        let page: MessageInspection? = model.modes.overlay?.unwrapped(as: MessageOverlay.self)?.page
         #expect(page?.rows.contains { $0.name == "link" } == true, "m\(message) has no contents")
         #expect(text(model).contains("m\(message) "))
     }
@@ -67,7 +70,7 @@ struct OpeningTests: LessonPaging {
             model.jump(toMove: try #require(history.event(numbered: event.number), name).moves)
             model.player.updateRows(model.l10n)
             let row: Int = try #require(model.player.row(ofEventNumbered: event.number), name)
-            var explained: ExplainedRow = model.explain(row: row)
+            var explained: ExplainedRow = model.state.explain(row: row)
             explained.focusedEvent = event.number
             #expect(!WhyViewModel(explained).sentence.isEmpty, name)
 

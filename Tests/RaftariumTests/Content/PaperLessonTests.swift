@@ -4,8 +4,11 @@ import TerminalUI
 import TestSupport
 import Testing
 
+@testable import Controls
 @testable import NodeTable
+@testable import Panes
 @testable import PictureParts
+@testable import UIState
 @testable import Visualizer
 @testable import raftarium
 
@@ -36,7 +39,7 @@ struct PaperLessonTests: LessonPaging {
                         || $0.role == .leader && $1.role == .candidate
                 }
             }
-            model.pause()
+            model.state.pause()
             let screen = text(model)
             // A dead candidate's requests still arrive, and restart the others' timers.
             let hasReason =
@@ -55,11 +58,12 @@ struct PaperLessonTests: LessonPaging {
     func layout(_ name: String) throws {
         let pages = try pages(name)
         for model in pages {
-            let headline = BigText.capitals(try #require(model.focusedPage?.focus.headline))
+            let headline = BigText.capitals(try #require(model.state.focusedPage?.focus.headline))
             #expect(BigText.canShow(headline, .unicode) && BigText.width(headline) < 80)
             let shown = text(model).split(whereSeparator: \.isWhitespace)
             #expect(
-                Set(model.captions.flatMap { $0.text.split(separator: " ") }).subtracting(shown)
+                Set(model.state.captions.flatMap { $0.text.split(separator: " ") }).subtracting(
+                    shown)
                     == [])
         }
         for (width, height) in [(80, 24), (100, 30)] {
@@ -68,8 +72,8 @@ struct PaperLessonTests: LessonPaging {
                 let positions = try pages.map { page -> [Int?] in
                     var model = page
                     model.size = TerminalUI.Size(width: width, height: height)
-                    model.pin(arrangement)
-                    let layout = try #require(model.layout)
+                    model.state.pin(arrangement)
+                    let layout = try #require(model.state.layout)
                     let table = try #require(NodeTableView(model, layout))
                     // A page with both ballots and remarks needs some of the cells' room.
                     let isCrowded: Bool =
@@ -131,18 +135,18 @@ struct PaperLessonTests: LessonPaging {
         let page = text(model)
         #expect(!page.contains("applied"))
         model.handle(.character("x"))
-        model.clearNotice()
+        model.state.clearNotice()
         for words in ["n2 crashes", "applied", "pgdn resume lesson"] {
             #expect(text(model).contains(words))
         }
         let time = model.world.now
         model.handle(.character("."))
-        #expect(model.isExperimenting && model.world.now > time)
+        #expect(model.state.isExperimenting && model.world.now > time)
         for key in [Key.pageDown, .pageUp, .home, .character("u")] {
             var model = model
             model.handle(key)
-            model.clearNotice()
-            #expect(key == .home ? model.isOnScript : text(model) == page, "\(key)")
+            model.state.clearNotice()
+            #expect(key == .home ? model.state.isOnScript : text(model) == page, "\(key)")
         }
     }
 }

@@ -4,6 +4,9 @@ import TerminalUI
 import TestSupport
 import Testing
 
+@testable import Controls
+@testable import Panes
+@testable import UIState
 @testable import Visualizer
 @testable import raftarium
 
@@ -26,7 +29,7 @@ struct TinyKVCourseTests: LessonPaging {
         let hall: [Model] = try screens(name)
         let usual: [Model] = hall.map { page in
             var model = page
-            model.pin(.rows)
+            model.state.pin(.rows)
             model.handle(.resize(TerminalUI.Size(width: 100, height: 30)))
             return model
         }
@@ -42,15 +45,15 @@ struct TinyKVCourseTests: LessonPaging {
         arguments: names)
     func layout(_ name: String) throws {
         for model in try screens(name) {
-            let focus = try #require(model.focusedPage?.focus)
+            let focus = try #require(model.state.focusedPage?.focus)
             let headline = BigText.capitals(try #require(focus.headline))
             #expect(BigText.canShow(headline, .unicode) && BigText.width(headline) < 80)
-            let layout = try #require(model.layout)
+            let layout = try #require(model.state.layout)
             #expect(!layout.largeHeadline.isEmpty)
             #expect((layout.rect(of: .messages) != nil) == (focus.view != nil))
-            let selected: NodeID? = model.selectedNode
+            let selected: NodeID? = model.state.selectedNode
             #expect(selected == focus.view?.node)
-            let said = Set(model.captions.flatMap { $0.text.split(separator: " ") })
+            let said = Set(model.state.captions.flatMap { $0.text.split(separator: " ") })
             let missing = said.subtracting(text(model).split(whereSeparator: \.isWhitespace))
             #expect(missing == [])
         }

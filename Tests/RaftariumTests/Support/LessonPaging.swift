@@ -3,6 +3,9 @@ import RaftSim
 import TerminalUI
 import Testing
 
+@testable import Controls
+@testable import Panes
+@testable import UIState
 @testable import Visualizer
 @testable import raftarium
 
@@ -13,7 +16,7 @@ extension LessonPaging {
     /// The model on each page in the hall layout, before any question is answered.
     func pages(_ name: String) throws -> [Model] {
         var model = try LessonPresentationTests.model(try #require(ScenarioLibrary.named(name)))
-        model.pin(.hall)
+        model.state.pin(.hall)
         return try #require(model.lessonState.script).stops.indices.map { stop in
             for _ in 0..<3 where model.lessonState.presentation?.stop != stop {
                 model.handle(.pageDown)

@@ -1,4 +1,4 @@
-/// A catalog lookup in the sources: `say("event.crashed", count: lost, ["node": node])`.
+/// A catalog lookup in the sources: `say("event.crashed", count: lost, "node" => node)`.
 struct MessageCall {
     let path: String
     let line: Int
@@ -50,8 +50,8 @@ extension MessageCall {
         let values = arguments.dropFirst().filter { !String($0).hasPrefix("count:") }
         var places: Set<String>? = hasCount ? ["count"] : []
         for value in values {
-            if value.first == "[" {
-                places?.formUnion(MessageCall.labels(in: value))
+            if let match = String(value).prefixMatch(of: /"(\w+)"\s+=>/) {
+                places?.insert(String(match.1))
             } else {
                 places = nil
             }
@@ -93,20 +93,15 @@ extension MessageCall {
         pieces(in: text).filter { $0.depth == wanted }.map(\.text)
     }
 
-    /// The keys of a dictionary literal.
-    private static func labels(in text: [Character]) -> [String] {
-        pieces(in: text).filter { $0.depth == 1 && $0.isLabel }.map(\.text)
-    }
-
     private static func pieces(
         in text: [Character]
-    ) -> [(text: String, depth: Int, isLabel: Bool)] {
-        var found: [(text: String, depth: Int, isLabel: Bool)] = []
+    ) -> [(text: String, depth: Int)] {
+        var found: [(text: String, depth: Int)] = []
         var depth = 0
         var current: String?
         for (place, sign) in text.enumerated() {
             if sign == "\"", place == 0 || text[place - 1] != "\\" {
-                if let text = current { found.append((text, depth, false)) }
+                if let text = current { found.append((text, depth)) }
                 current = current == nil ? "" : nil
             } else if current != nil {
                 current?.append(sign)
@@ -114,8 +109,6 @@ extension MessageCall {
                 depth += 1
             } else if ")]}".contains(sign) {
                 depth -= 1
-            } else if sign == ":", !found.isEmpty, text[place - 1] == "\"" {
-                found[found.count - 1].isLabel = true
             }
         }
         return found

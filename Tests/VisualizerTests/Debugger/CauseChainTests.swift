@@ -2,7 +2,10 @@ import Narrators
 import RaftSim
 import Testing
 
+@testable import Controls
 @testable import Debugger
+@testable import Panes
+@testable import UIState
 @testable import Visualizer
 
 @Suite("A chain of causes without a UI")
@@ -10,10 +13,10 @@ struct CauseChainTests {
     @Test("it leads from a new leader to the crash of the old one, along the same rows as w")
     func election() throws {
         var model = modelAfter("campaign n1\nrun 50ms\ncrash n1\nrun until leader", nodes: 3)
-        let headline = model.story.events[try #require(model.explainedRow).headline]
+        let headline = model.state.story.events[try #require(model.state.explainedRow).headline]
         let win = try #require(model.history.event(numbered: headline.number))
         var chain = try #require(
-            CauseChain(from: win, in: model.history, model.commands, model.l10n))
+            CauseChain(from: win, in: model.history, model.state.commands, model.l10n))
         while chain.extend() {}
 
         let end = try #require(chain.end)
@@ -21,10 +24,10 @@ struct CauseChainTests {
         for link in chain.links {
             press("w", on: &model)
             while model.isSearching { model.advanceSearch() }
-            let shown = WhyViewModel(try #require(model.explainedRowNumber), in: model)
+            let shown = WhyViewModel(try #require(model.state.explainedRowNumber), in: model)
             #expect(WhyViewModel(link).sentence == shown.sentence)
             #expect(WhyViewModel(link).causeSentence == shown.causeSentence)
         }
-        #expect(model.hasConfirmedCause)
+        #expect(model.state.hasConfirmedCause)
     }
 }

@@ -3,8 +3,11 @@ import RaftSim
 import TestSupport
 import Testing
 
+@testable import Controls
 @testable import Debugger
+@testable import Panes
 @testable import RaftWorld
+@testable import UIState
 @testable import Visualizer
 
 @Suite("w checks its cause by experiment")
@@ -17,8 +20,8 @@ struct CauseCheckTests {
         -> Model
     {
         var model = modelAfter(WhyAnswerTests.lines(start + script))
-        model.scanWholeBranch()
-        let row = model.story.rows.lastIndex { model.headline(of: $0).contains(text) }
+        model.state.scanWholeBranch()
+        let row = model.state.story.rows.lastIndex { model.state.headline(of: $0).contains(text) }
         model.followChain(from: try #require(row))
         return model
     }
@@ -110,7 +113,7 @@ struct CauseCheckTests {
     func twoFaults() throws {
         var model = try chain("isolate n1; run 60ms; crash n1; run 400ms", from: "wins a")
         model.finishCheck()
-        #expect(page(model).contains("No single action") && !model.hasConfirmedCause)
+        #expect(page(model).contains("No single action") && !model.state.hasConfirmedCause)
         #expect(page(model).contains("left out too: n1 crashes"))
     }
 
@@ -135,8 +138,10 @@ struct CauseCheckTests {
                 isolate n1; run 400ms; heal; run 100ms; partition n2 n5; run 100ms; set loss=20%
                 run 105ms
                 """))
-        model.scanWholeBranch()
-        let row = model.story.rows.lastIndex { model.headline(of: $0).contains("can win term") }
+        model.state.scanWholeBranch()
+        let row = model.state.story.rows.lastIndex {
+            model.state.headline(of: $0).contains("can win term")
+        }
         model.followChain(from: try #require(row))
         model.finishCheck()
         model.followCause()
@@ -148,7 +153,7 @@ struct CauseCheckTests {
         let model = try chain(
             "isolate n3; run 9ms; partition n1 | n2 | n3; run until n3.role == candidate",
             from: "n3 times out")
-        #expect(model.selectedEntry.map(model.text)?.hasPrefix("partition") == true)
+        #expect(model.state.selectedEntry.map(model.state.text)?.hasPrefix("partition") == true)
     }
 
     @Test(
@@ -179,14 +184,14 @@ struct CauseCheckTests {
             "set checkquorum=on; cut n1 -> n3; campaign n3; run until n3.term == 3",
             from: "n3 times out")
         model.finishCheck()
-        #expect(model.selectedEntry != nil && page(model).contains("n3 starts an election"))
+        #expect(model.state.selectedEntry != nil && page(model).contains("n3 starts an election"))
     }
 
     @Test("the winner of a close race owes it to chance")
     func chance() throws {
         var model = try chain("campaign n2; run 1ms; campaign n3; run 40ms", from: "wins a")
         model.finishCheck()
-        #expect(page(model).contains("chance played a part") && !model.hasConfirmedCause)
+        #expect(page(model).contains("chance played a part") && !model.state.hasConfirmedCause)
     }
 
     @Test("an uncommitted entry leads to the fault without which it commits")
@@ -228,8 +233,10 @@ struct CauseCheckTests {
                 var model = start
                 model.followChain(from: row)
                 model.finishCheck()
-                if case .otherFault? = model.chainStep?.check?.verdict { model.followCause() }
-                guard model.hasConfirmedCause, let cause = model.selectedEntry else { continue }
+                if case .otherFault? = model.state.chainStep?.check?.verdict { model.followCause() }
+                guard model.state.hasConfirmedCause, let cause = model.state.selectedEntry else {
+                    continue
+                }
                 confirmed += 1
                 let again = replay(
                     start.history, without: cause.moves, around: event, seed: random.next())
@@ -288,7 +295,7 @@ struct CauseCheckTests {
         var model = modelAfter(
             WhyAnswerTests.lines(
                 Self.start + "crash n1; run 100ms; timers align; run until n2.role == candidate"))
-        model.pause()
+        model.state.pause()
         let text = page(model)
         #expect(text.contains("No message from leader n1") && text.contains("See also"), "\(text)")
     }
@@ -314,7 +321,7 @@ struct CauseCheckTests {
     func unrelatedElection(script: String, text: String) {
         var model = modelAfter(
             WhyAnswerTests.lines("cluster nodes=3 seed=5 rules=paper; " + script))
-        model.pause()
+        model.state.pause()
         #expect(page(model).contains(text) && !page(model).contains("Caused by step"))
     }
 

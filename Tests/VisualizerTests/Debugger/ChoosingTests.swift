@@ -4,6 +4,9 @@ import RaftSim
 import TerminalUI
 import Testing
 
+@testable import Controls
+@testable import Panes
+@testable import UIState
 @testable import Visualizer
 
 @Suite("Choosing each message by hand")
@@ -13,13 +16,13 @@ struct ChoosingTests {
         var model = modelAfter(
             "set ordered=on \(options)\ncampaign n1\nrun 140ms", nodes: 3, seed: 7,
             size: Size(width: 80, height: 24), layout: .rows)
-        model.clearNotice()
+        model.state.clearNotice()
         press(keys, on: &model)
         return model
     }
 
     private func headline(_ model: Model) -> [String] {
-        let headline: Headline = model.shownHeadline(model.l10n)
+        let headline: Headline = model.state.shownHeadline(model.l10n)
         return [headline.text, headline.more]
     }
 
@@ -72,7 +75,7 @@ struct ChoosingTests {
 
     @Test("why not promises no election, and rules out none")
     func whyNot() throws {
-        let page: String = try #require(cluster("a01x⎋W").input.page).lines.joined(separator: " ")
+        let page: String = try #require(cluster("a01x⎋W").modes.page).lines.joined(separator: " ")
         #expect(page.contains("n2 and n3 can each be the next leader"))
         #expect(page.contains("no timer runs"))
     }
@@ -83,16 +86,16 @@ struct ChoosingTests {
     func movingOn() throws {
         var model = cluster("a0^^")
         let numbers: [Int] = model.world.network.numbersInFlight
-        #expect(model.messageInFocus == numbers[0])
+        #expect(model.state.messageInFocus == numbers[0])
         press("D", on: &model)
-        #expect(model.messageInFocus == numbers[1])
+        #expect(model.state.messageInFocus == numbers[1])
         press("x", on: &model)
-        #expect(model.messageInFocus == numbers[2])
+        #expect(model.state.messageInFocus == numbers[2])
         press("+", on: &model)
-        let copy: Int = try #require(model.messageInFocus)
+        let copy: Int = try #require(model.state.messageInFocus)
         #expect(model.world.network.flight(copy)?.original == numbers[2])
         press("D", on: &model)
-        #expect(model.messageInFocus == numbers[2])
+        #expect(model.state.messageInFocus == numbers[2])
     }
 
     @Test("a digit selects a node instead, and esc deselects")
@@ -116,7 +119,7 @@ struct ChoosingTests {
         var model = cluster("a02eDw⎋D")
         #expect(model.world.state(of: NodeID(3)).vote == NodeID(2))
         press("⎋D", on: &model)
-        #expect(model.messageInFocus != nil)
+        #expect(model.state.messageInFocus != nil)
     }
 
     // MARK: The headline
@@ -308,7 +311,7 @@ struct ChoosingTests {
             model.handle(
                 .mouse(MouseEvent(.rightClick, at: try #require(point(of: label, in: model)))))
             let menu: Point = try #require(point(of: title, in: model))
-            #expect(try menu.y >= #require(model.layout?.table).maxY)
+            #expect(try menu.y >= #require(model.state.layout?.table).maxY)
         }
     }
 
@@ -317,7 +320,7 @@ struct ChoosingTests {
         var model = cluster("")
         model.preferences.hasTints = true
         press("Z", on: &model)
-        let ring: Rect = try #require(model.layout?.ring).ring
+        let ring: Rect = try #require(model.state.layout?.ring).ring
         let log: Point = try #require(point(of: "n2 follower", in: model))
         model.handle(.mouse(MouseEvent(.rightClick, at: log)))
         #expect(try #require(point(of: "Actions on n2", in: model)).x >= ring.maxX)

@@ -3,6 +3,9 @@ import RaftSim
 import TerminalUI
 import Testing
 
+@testable import Controls
+@testable import Panes
+@testable import UIState
 @testable import Visualizer
 
 @Suite("The forecast is right after every way of moving in time")
@@ -49,7 +52,7 @@ struct ForecastTests {
     @Test("a click on the timeline")
     func click() throws {
         var model = start
-        let timeline = try #require(model.layout?.rect(of: .time))
+        let timeline = try #require(model.state.layout?.rect(of: .time))
         model.handle(.mouse(MouseEvent(.click, at: Point(x: 20, y: timeline.y + 1))))
         #expect(model.history.moves < start.history.moves)
         #expect(try isCurrent(model))

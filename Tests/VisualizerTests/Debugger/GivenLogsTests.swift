@@ -2,6 +2,9 @@ import RaftSim
 import TerminalUI
 import Testing
 
+@testable import Controls
+@testable import Panes
+@testable import UIState
 @testable import Visualizer
 
 @Suite("Starting from typed logs")
@@ -32,7 +35,7 @@ struct GivenLogsTests {
     @Test("W begins with its conclusions, and leaves every log in view")
     func answers() throws {
         let model: Model = modelAfter(keys: Self.figure8 + "W")
-        let lines: [String] = try #require(model.input.page).lines
+        let lines: [String] = try #require(model.modes.page).lines
         #expect(lines[0] == "n1, n2, n3 and n5 can each be the next leader.")
         #expect(lines[1] == "Entry 1 is safe: every future leader will have it.")
         #expect(lines[2] == "Entry 2 from term 2 is open: n5 can still win without it.")
@@ -53,7 +56,8 @@ struct GivenLogsTests {
     @Test("u after a loss returns to the logs, and keeps their caption")
     func undoLoss() {
         let model: Model = modelAfter(keys: Self.figure8 + ":say Which are safe?\nW\nu")
-        #expect(model.isAtGivenLogs && model.captions.map(\.text) == ["Which are safe?"])
+        #expect(
+            model.state.isAtGivenLogs && model.state.captions.map(\.text) == ["Which are safe?"])
     }
 
     @Test("w doesn't credit the user with a history that was found", arguments: ["w", "W\nw"])
@@ -65,7 +69,7 @@ struct GivenLogsTests {
     @Test("two entries are named with and")
     func pair() throws {
         let model: Model = modelAfter(keys: ":logs 1 1 | 1 1 | 1 1\nW")
-        #expect(try #require(model.input.page).lines[1].hasPrefix("Entries 1 and 2 are safe"))
+        #expect(try #require(model.modes.page).lines[1].hasPrefix("Entries 1 and 2 are safe"))
     }
 
     @Test("a refusal gives the reason, and leaves the cluster as it is")
@@ -98,22 +102,22 @@ struct GivenLogsTests {
     func withLeader() throws {
         let calm: Model = modelAfter(keys: ":run 1s\n:crash n1\n:run 1s\np\n:run 1s\nW")
         let next = "n2, n3, n4 and n5 can each be the next leader."
-        #expect(try #require(calm.input.page).lines.prefix(2).contains(next))
+        #expect(try #require(calm.modes.page).lines.prefix(2).contains(next))
         let waiting: Model = modelAfter(keys: Self.figure8 + ":run 1ms\nW")
-        let lines: [String] = try #require(waiting.input.page).lines
+        let lines: [String] = try #require(waiting.modes.page).lines
         #expect(lines.contains("n1, n2, n3 and n5 can each be the next leader."), "\(lines)")
     }
 
     @Test("a question about an open entry offers the loss of that entry")
     func lossOfAskedEntry() {
         let model: Model = modelAfter(keys: Self.figure8 + ":why commit 3\n")
-        #expect(model.input.page?.offer == .loss(of: Position(index: 3, term: 4)))
+        #expect(model.modes.page?.offer == .loss(of: Position(index: 3, term: 4)))
     }
 
     @Test("W answers at once in a high term that has had no leader")
     func highTerm() {
         let model: Model = modelAfter(keys: ":cluster nodes=3 start=5/1000000000000\nW")
-        #expect(model.input.page != nil)
+        #expect(model.modes.page != nil)
     }
 
     @Test("a pasted table keeps its rows and its empty cells, also in linear mode")

@@ -4,7 +4,10 @@ import TerminalUI
 import TestSupport
 import Testing
 
+@testable import Controls
 @testable import NodeTable
+@testable import Panes
+@testable import UIState
 @testable import Visualizer
 
 /// Returning from jumps, the timeline's past and future, and the keys that navigate them.
@@ -24,7 +27,9 @@ struct JumpHistoryTests {
         var model = lived(Size(width: 80, height: 24))
         model.selection.focus = .history
         press("kk", on: &model)
-        let (place, row, zoom) = (model.history.place, model.selectedRow, model.selection.isZoomed)
+        let (place, row, zoom) = (
+            model.history.place, model.state.selectedRow, model.selection.isZoomed
+        )
         let step = model.history.stepCount
         press(":why commit 1\n", on: &model)
         #expect(model.history.place != place && model.selection.focus == .why)
@@ -33,7 +38,7 @@ struct JumpHistoryTests {
         #expect(screen(of: model).text.contains("esc back to step \(step)"))
         press("⎋", on: &model)
         #expect(model.history.place == place && model.selection.focus == .history)
-        #expect(model.selectedRow == row && model.selection.isZoomed == zoom)
+        #expect(model.state.selectedRow == row && model.selection.isZoomed == zoom)
         #expect(!screen(of: model).text.contains("back to step"))
     }
 
@@ -42,9 +47,9 @@ struct JumpHistoryTests {
         var model = lived()
         let place = model.history.place
         press(":why commit 1\nw", on: &model)
-        let cause = model.selectedRow
+        let cause = model.state.selectedRow
         press("⎋", on: &model)
-        #expect(model.selectedRow != cause && model.history.place != place)
+        #expect(model.state.selectedRow != cause && model.history.place != place)
         press(":why vote n1\n⎋", on: &model)
         #expect(model.history.place == place)
     }
@@ -54,7 +59,7 @@ struct JumpHistoryTests {
         var model = lived()
         press(":why commit 1\ns", on: &model)
         let here = model.history.place
-        #expect(model.stepBeforeAnswer == nil)
+        #expect(model.state.stepBeforeAnswer == nil)
         press("⎋⎋⎋", on: &model)
         #expect(model.history.place == here)
     }
@@ -65,12 +70,12 @@ struct JumpHistoryTests {
         press("&commits\n", on: &model)
         model.selection.focus = .history
         press("k", on: &model)
-        let shown = try #require(model.selectedRow)
+        let shown = try #require(model.state.selectedRow)
         press("ww", on: &model)
-        let cause = try #require(model.selectedRow)
-        #expect(cause != shown && model.visibleRows.contains(cause))
+        let cause = try #require(model.state.selectedRow)
+        #expect(cause != shown && model.state.visibleRows.contains(cause))
         press("⎋", on: &model)
-        #expect(model.filter.description == "commits" && model.selectedRow == shown)
+        #expect(model.state.filter.description == "commits" && model.state.selectedRow == shown)
     }
 
     // MARK: Keys
@@ -153,7 +158,7 @@ struct JumpHistoryTests {
             if let notice = model.input.notice { told.append(notice.text) }
             press("x", on: &model)
             press("X", on: &model)
-            model.clearNotice()
+            model.state.clearNotice()
         }
         #expect(!told.contains { $0.contains("slower") })
         #expect(!screen(of: model).text.contains("slower"))
@@ -164,10 +169,10 @@ struct JumpHistoryTests {
     @Test("going back keeps future events on the timeline")
     func ahead() throws {
         var model = lived(Size(width: 120, height: 50))
-        let all = model.timeline.turningPoints.map(\.event)
+        let all = model.state.timeline.turningPoints.map(\.event)
         #expect(all.count { $0.kind.style == .roleLeader } == 2)
         press("gg", on: &model)
-        #expect(model.timeline.turningPoints.map(\.event) == all)
+        #expect(model.state.timeline.turningPoints.map(\.event) == all)
         #expect(lanes(model).contains("term 2") && lanes(model).contains("crashed"))
         press("v", on: &model)
         #expect(!lanes(model).contains("term"))
@@ -176,18 +181,20 @@ struct JumpHistoryTests {
     @Test("a new branch drops the old future from the timeline, and switching back restores it")
     func branches() {
         var model = lived(Size(width: 120, height: 50))
-        let all = model.timeline.turningPoints.map(\.event)
+        let all = model.state.timeline.turningPoints.map(\.event)
         press("gg", on: &model)
         model.perform("run 10ms")
         model.perform("crash n1")
         #expect(
-            model.timeline.turningPoints.allSatisfy { $0.event.step <= model.history.stepCount })
-        #expect(model.timeline.turningPoints.contains { $0.event.node == NodeID(1) })
+            model.state.timeline.turningPoints.allSatisfy {
+                $0.event.step <= model.history.stepCount
+            })
+        #expect(model.state.timeline.turningPoints.contains { $0.event.node == NodeID(1) })
         let main = model.history.branches[0]
         model.jump(to: Place(branch: main.id, moves: main.tip.moves))
         model.synchronize()
-        while model.timeline.isBehind { model.scanBranch() }
-        #expect(model.timeline.turningPoints.map(\.event) == all)
+        while model.state.timeline.isBehind { model.state.scanBranch() }
+        #expect(model.state.timeline.turningPoints.map(\.event) == all)
     }
 
     @Test("the timeline keeps the start of a long run, even a loaded one")
@@ -200,18 +207,18 @@ struct JumpHistoryTests {
         var model = Model(runner: runner, otherwise: ClusterSetup())
         #expect(model.history.events.startIndex > 0 || model.history.moves > 4_000)
         // Scan incrementally, as the app does between keys.
-        #expect(model.timeline.isBehind)
-        while model.timeline.isBehind { model.scanBranch() }
+        #expect(model.state.timeline.isBehind)
+        while model.state.timeline.isBehind { model.state.scanBranch() }
         let first = try #require(
-            model.timeline.turningPoints.first { $0.event.kind.style == .roleLeader })
+            model.state.timeline.turningPoints.first { $0.event.kind.style == .roleLeader })
         #expect(first.event.step < 100)
-        let whole = model.timeline.turningPoints.map(\.event)
+        let whole = model.state.timeline.turningPoints.map(\.event)
         model.perform("run 60s")
-        #expect(Array(model.timeline.turningPoints.map(\.event).prefix(whole.count)) == whole)
+        #expect(Array(model.state.timeline.turningPoints.map(\.event).prefix(whole.count)) == whole)
     }
 
     private func lanes(_ model: Model) -> String {
-        model.layout?.rect(of: .time).map(screen(of: model).text) ?? ""
+        model.state.layout?.rect(of: .time).map(screen(of: model).text) ?? ""
     }
 
     // MARK: Two branches, two candidates
@@ -233,7 +240,7 @@ struct JumpHistoryTests {
         model.perform("crash n1")
         let short = model.world.now
         press(":compare main\n", on: &model)
-        guard let sides = model.input.overlay?.unwrapped(as: ComparisonOverlay.self)?.sides else {
+        guard let sides = model.modes.overlay?.unwrapped(as: ComparisonOverlay.self)?.sides else {
             return #expect(Bool(false))
         }
         #expect(sides.time >= end && sides.one.world.now == sides.time)
@@ -265,7 +272,7 @@ struct JumpHistoryTests {
         #expect(model.world.nodes.allSatisfy { $0.peer.raft.role == .candidate })
         #expect(model.world.expectedWinners.isEmpty)
         press("W", on: &model)
-        guard let page = model.input.page else { return #expect(Bool(false)) }
+        guard let page = model.modes.page else { return #expect(Bool(false)) }
         #expect(page.lines.contains { $0.contains("none of them can still get 3 votes") })
     }
 

@@ -4,6 +4,9 @@ import RaftSim
 import TerminalUI
 import Testing
 
+@testable import Controls
+@testable import Panes
+@testable import UIState
 @testable import Visualizer
 
 @Suite("Staging a situation by hand")
@@ -20,14 +23,14 @@ struct StagingTests {
         var model = modelAfter(
             "set timeouts=manual\ncampaign n1\nrun 100ms\ncrash n1\n" + script,
             size: Size(width: width, height: width < 100 ? 24 : 36), layout: .rows)
-        model.clearNotice()
+        model.state.clearNotice()
         return model
     }
 
     private func whyNot(_ model: Model) -> [String] {
         var model = model
         press("W", on: &model)
-        return model.input.page?.lines ?? []
+        return model.modes.page?.lines ?? []
     }
 
     @Test("the menu switches timeouts to manual and back, and the screen says so")
@@ -74,7 +77,7 @@ struct StagingTests {
         var model = leaderless("run 1s")
         press("s", on: &model)
         #expect(model.input.notice?.text.contains("timeouts are manual") == true)
-        #expect(model.headline(model.l10n).more.contains("press e"))
+        #expect(model.state.headline(model.l10n).more.contains("press e"))
     }
 
     @Test("W names exactly the nodes that win if they campaign, and why the others don't")

@@ -3,6 +3,9 @@ import Narrators
 import RaftSim
 import Testing
 
+@testable import Controls
+@testable import Panes
+@testable import UIState
 @testable import Visualizer
 
 @Suite("What a stop at a condition says")

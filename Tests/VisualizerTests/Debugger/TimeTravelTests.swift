@@ -2,8 +2,11 @@ import RaftSim
 import TerminalUI
 import Testing
 
+@testable import Controls
 @testable import Narrators
 @testable import NodeTable
+@testable import Panes
+@testable import UIState
 @testable import Visualizer
 
 @Suite("Time travel")
@@ -150,7 +153,7 @@ struct TimeTravelTests {
         for _ in 0..<12 {
             press("s", on: &model)
             let changes = try #require(model.playback.changes)
-            let table = try #require(model.layout.flatMap { NodeTableView(model, $0) })
+            let table = try #require(model.state.layout.flatMap { NodeTableView(model, $0) })
             let (screen, columns) = (screen(of: model), table.slots.card.text)
             for node in model.world.nodes {
                 let y = try #require(table.point(of: node.id)).y
@@ -194,8 +197,8 @@ struct TimeTravelTests {
             let shown = screen(of: model).text
             #expect(forms.contains { shown.contains($0) })
             press("s", on: &model)
-            let row = try #require(model.story.lastRow(at: .story))
-            #expect(model.headline(of: model.story.rows[row]) == sentence)
+            let row = try #require(model.state.story.lastRow(at: .story))
+            #expect(model.state.headline(of: model.state.story.rows[row]) == sentence)
         }
         #expect(screen(of: model).text.contains("next: "))
         press("v", on: &model)
@@ -229,7 +232,7 @@ struct BranchScreenTests {
         var model = Model(size: Size(width: 120, height: 40))
         press("b", on: &model)
         #expect(
-            model.input.prompt == nil && model.input.notice?.text.contains("one branch") == true)
+            model.modes.prompt == nil && model.input.notice?.text.contains("one branch") == true)
         #expect(!screen(of: model).text.contains("on main"))
         model = forked()
         #expect(screen(of: model).text.contains("on what-if-1"))
@@ -259,7 +262,7 @@ struct BranchScreenTests {
         let tree = screen(of: model).text
         #expect(tree.contains("└─ ◆ what-if-1 (here)") && tree.contains("crash n2"))
         press("k\n", on: &model)
-        #expect(model.input.overlay == nil && model.history.branch.name == "main")
+        #expect(model.modes.overlay == nil && model.history.branch.name == "main")
         #expect(model.history.isAtTip)
         press("u", on: &model)
         #expect(model.history.branch.name == "what-if-1")
@@ -290,6 +293,6 @@ struct BranchScreenTests {
         #expect(text.contains("|- * what-if-2"))
         #expect(text.unicodeScalars.allSatisfy { $0.isASCII })
         press("jjj\n", on: &model)
-        #expect(model.input.overlay == nil)
+        #expect(model.modes.overlay == nil)
     }
 }

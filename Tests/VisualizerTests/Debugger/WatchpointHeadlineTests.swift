@@ -3,6 +3,9 @@ import Narrators
 import RaftSim
 import Testing
 
+@testable import Controls
+@testable import Panes
+@testable import UIState
 @testable import Visualizer
 
 @Suite("A watchpoint's stop")
@@ -13,13 +16,13 @@ struct WatchpointHeadlineTests {
         return model
     }
 
-    private func headline(_ model: Model) -> String { model.shownHeadline(model.l10n).text }
+    private func headline(_ model: Model) -> String { model.state.shownHeadline(model.l10n).text }
 
     @Test("it is the headline until the cluster moves, even after a client's reply")
     func headline() {
         var model = cluster("p\n:stop when n3.commit changes\nc")
         #expect(model.world.requests.openCount == 0)
-        #expect(model.selectedNode == NodeID(3))
+        #expect(model.state.selectedNode == NodeID(3))
         press("⎋r⎋", on: &model)
         #expect(headline(model) == "The run stopped: n3.commit changed from 1 to 2")
         press("s", on: &model)
@@ -39,7 +42,7 @@ struct WatchpointHeadlineTests {
     @Test("it selects the message that it names")
     func message() throws {
         let model = cluster(":stop when sent Heartbeat reply from n4\nc")
-        let message = model.world.network.flight(try #require(model.messageInFocus))?.message
+        let message = model.world.network.flight(try #require(model.state.messageInFocus))?.message
         #expect(message?.kind == .heartbeatResponse)
         #expect(message?.from == NodeID(4))
     }

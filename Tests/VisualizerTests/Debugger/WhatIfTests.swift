@@ -4,7 +4,10 @@ import TerminalUI
 import TestSupport
 import Testing
 
+@testable import Controls
 @testable import Debugger
+@testable import Panes
+@testable import UIState
 @testable import Visualizer
 
 @Suite("Changing the past")
@@ -26,7 +29,7 @@ struct WhatIfTests {
     func visitedCaption() {
         var model = recorded("run 50ms\nsay \"Typo\"\nmark \"Next\"\nrun 50ms\nsay \"Two\"")
         press("⇞=", on: &model)
-        #expect(model.entryToEdit.map(model.text(of:)) == "Typo")
+        #expect(model.state.entryToEdit.map(model.state.text(of:)) == "Typo")
     }
 
     private func recorded(_ session: String, seed: UInt64 = 1) -> Model {
@@ -34,7 +37,7 @@ struct WhatIfTests {
     }
 
     private func entry(_ line: String, in model: Model) throws -> PastEntry {
-        try #require(model.pastEntries().first { model.text(of: $0).hasPrefix(line) })
+        try #require(model.state.pastEntries().first { model.state.text(of: $0).hasPrefix(line) })
     }
 
     private func change(_ line: String, to new: String?, in model: inout Model) throws {
@@ -61,7 +64,7 @@ struct WhatIfTests {
     @Test("three keys show the lost election beside the one without the isolation")
     func withoutIsolation() throws {
         var model = recorded(Self.lostElection)
-        model.clearNotice()
+        model.state.clearNotice()
         var wide: Model = model
         wide.handle(.resize(Size(width: 180, height: 24)))
         #expect(screen(of: wide).text.contains("= what if"))
@@ -95,12 +98,12 @@ struct WhatIfTests {
         }
         var states = ["main": try state(of: "main", in: model.runner)]
         for round in 0..<4 {
-            let (parent, entries) = (model.history.branch.name, model.pastEntries())
+            let (parent, entries) = (model.history.branch.name, model.state.pastEntries())
             let entry = pick(entries.filter { $0.narrated == nil })
             model.select(entry)
             let edits: [(PastEntry?, String?)] = [(entry, nil), (entry, action()), (nil, action())]
             let edit: (PastEntry?, String?) =
-                round % 2 == 0 ? (entry, model.text(of: entry)) : pick(edits)
+                round % 2 == 0 ? (entry, model.state.text(of: entry)) : pick(edits)
             model.change(edit.0, to: edit.1)
             while model.isSearching { model.advanceSearch() }
             let new = try state(of: model.history.branch.name, in: model.runner)
@@ -186,9 +189,9 @@ struct WhatIfTests {
         var model = recorded(
             "say \"one\"\ncrash n2\nrun 300ms\nsay \"two\"\nrun 99ms\nsay \"three\"")
         try change("crash n2", to: nil, in: &model)
-        #expect(model.captions.map(\.text) == ["(unchecked) three"])
+        #expect(model.state.captions.map(\.text) == ["(unchecked) three"])
         press("⎋=/thr\n;\n", on: &model)
-        #expect(model.captions.map(\.text) == ["three"])
+        #expect(model.state.captions.map(\.text) == ["three"])
         let lines = try #require(try reopened(&model).tidied()).lines.filter(\.command.isNarration)
         #expect(
             lines.map(\.description) == [#"say "one""#, #"unchecked say "two""#, #"say "three""#])
@@ -198,7 +201,7 @@ struct WhatIfTests {
     func rows() throws {
         var model = recorded("campaign n1\nrun 40ms")
         press("P2x", on: &model)
-        #expect(model.pastEntries().map(model.text).dropFirst(2) == ["crash n2"])
+        #expect(model.state.pastEntries().map(model.state.text).dropFirst(2) == ["crash n2"])
         try change("propose", to: nil, in: &model)
         try change("crash", to: "crash n3", in: &model)
         #expect(
@@ -224,7 +227,7 @@ struct WhatIfTests {
         for line in ["crash n9", "crahs n1", "run 1s", "cluster nodes=3", "wait", ""] {
             var model = recorded(Self.lostElection)
             try change("isolate", to: line, in: &model)
-            #expect(model.input.hasError && model.input.prompt?.field.text == line, "\(line)")
+            #expect(model.input.hasError && model.modes.prompt?.field.text == line, "\(line)")
             #expect(model.history.branches.count == 1 && model.history.isAtTip)
         }
     }
@@ -244,9 +247,9 @@ struct WhatIfTests {
     func suggestion() {
         var model = recorded("campaign n1\nrun 40ms")
         press("p\np\n", on: &model)
-        #expect(model.nextProposal == "put x 3")
+        #expect(model.state.nextProposal == "put x 3")
         press("S", on: &model)
-        #expect(model.nextProposal == "put x 2")
+        #expect(model.state.nextProposal == "put x 2")
     }
 
     @Test("a caption is edited in place, also from a branch that shares it")
@@ -272,7 +275,7 @@ struct WhatIfTests {
         var model = recorded("run 300ms\nsay \"one\"\nrun 99ms\nask \"two?\" answer yes\nrun 99ms")
         for (key, text) in [(Key.pageUp, "two?"), (.pageUp, "one"), (.pageDown, "two?")] {
             model.handle(key)
-            #expect(model.captions.map(\.text) == [text])
+            #expect(model.state.captions.map(\.text) == [text])
         }
     }
 
@@ -289,7 +292,7 @@ struct WhatIfTests {
         press(":why vote n2\n", on: &model)
         #expect(screen(of: model).text.contains("n3 lacked entry 2 of term 1."))
         press("wwww", on: &model)
-        #expect(model.selectedEntry.map(model.text) == blamed)
+        #expect(model.state.selectedEntry.map(model.state.text) == blamed)
         #expect(model.input.notice?.text.contains("replay without it") == true)
     }
 
@@ -335,13 +338,13 @@ struct WhatIfTests {
         var model = modelAfter(
             "campaign n1\nrun 40ms\nisolate n5\nheal\ncrash n1\nrun until leader")
         press(":why leader\nwwwwww", on: &model)
-        #expect(model.selectedEntry.map(model.text) == "crash n1")
+        #expect(model.state.selectedEntry.map(model.state.text) == "crash n1")
         model = modelAfter(
             "campaign n1\nrun 40ms\npartition n1 n2 | n3..n5\n"
                 + "propose n1 put x 1\nrun 20ms\nlook log 2"
         )
         press("www", on: &model)
-        #expect(model.selectedEntry.map(model.text)?.hasPrefix("partition") == true)
+        #expect(model.state.selectedEntry.map(model.state.text)?.hasPrefix("partition") == true)
     }
 
     @Test("equal entries are not listed as different after a changed one is compacted")
@@ -349,7 +352,7 @@ struct WhatIfTests {
         var model = recorded(
             "campaign n1\nrun 50ms\npropose n1 put x 1\npropose n1 put y 1\nrun 99ms\ncompact n1 2")
         try change("propose", to: "propose n1 put x 2", in: &model)
-        let sides = try #require(ComparisonViewModel(model.history, 1, 0, model.commands))
+        let sides = try #require(ComparisonViewModel(model.history, 1, 0, model.state.commands))
         let lines = ComparisonFormatter(model.l10n).details(sides).joined()
         #expect(lines.contains("n2, logs differ after 1") && !lines.contains("n1, logs differ"))
     }
@@ -365,7 +368,7 @@ struct WhatIfTests {
             "campaign n1\nrun 50ms\ncrash n3\npropose n1 put x 1\npropose n1 put y 1\nrun 99ms\n"
                 + "compact \(node) 2\nrun 50ms\nrestart n3\nrun 200ms")
         try change("compact", to: nil, in: &model)
-        let sides = try #require(ComparisonViewModel(model.history, 1, 0, model.commands))
+        let sides = try #require(ComparisonViewModel(model.history, 1, 0, model.state.commands))
         #expect(OutcomeFormatter(sides, model.l10n).sentences.joined().contains(text))
     }
 
@@ -408,7 +411,7 @@ struct WhatIfTests {
             "set checkquorum=on\ncampaign n1\nrun 99ms\ncut n2 -> n1\ncut n3 -> n1\n"
                 + "cut n4 -> n1\nrun 900ms")
         try change("cut n4", to: nil, in: &model)
-        let sides = try #require(ComparisonViewModel(model.history, 1, 0, model.commands))
+        let sides = try #require(ComparisonViewModel(model.history, 1, 0, model.state.commands))
         #expect(sides.claims.departures[1]?.decision == .stepsDown(NodeID(1), 1))
     }
 
@@ -417,13 +420,13 @@ struct WhatIfTests {
         var model: Model = try modelPresenting(lesson: "split-vote")
         _ = model.begin(at: "3")
         press("=", on: &model)
-        #expect(model.text(of: try #require(model.selectedEntry)).hasPrefix("campaign"))
+        #expect(model.state.text(of: try #require(model.state.selectedEntry)).hasPrefix("campaign"))
     }
 }
 
 extension Model {
     fileprivate var comparisonNotes: [String]? {
-        if let sides = input.overlay?.unwrapped(as: ComparisonOverlay.self)?.sides {
+        if let sides = modes.overlay?.unwrapped(as: ComparisonOverlay.self)?.sides {
             sides.notes
         } else {
             nil

@@ -4,6 +4,9 @@ import TerminalUI
 import TestSupport
 import Testing
 
+@testable import Controls
+@testable import Panes
+@testable import UIState
 @testable import Visualizer
 
 /// Sends keys to the real app through an in-memory terminal.
@@ -42,7 +45,7 @@ struct ActionTests {
     func readsBack(action: Action) throws {
         let fixture = ActionFixture.of(action)
         let model = model(after: fixture.before, on: try fixture.model())
-        var commands = [action.command(in: model)].compactMap { $0 }
+        var commands = [action.intent(in: model.state).command].compactMap { $0 }
         for item in ActionMenuViewModel(model: model).items where item.disabledReason == nil {
             if case .command(let command) = item.effect { commands.append(command) }
             if case .commands(let several) = item.effect { commands += several }

@@ -3,7 +3,10 @@ import RaftSim
 import TestSupport
 import Testing
 
+@testable import Controls
 @testable import Debugger
+@testable import Panes
+@testable import UIState
 @testable import Visualizer
 
 @Suite("What a comparison claims")
@@ -127,7 +130,7 @@ struct ComparisonClaimTests {
         var (lines, actions): ([String], [(line: Int, move: Int)]) = ([], [])
         for line in script {
             let count = model.history.journal.count
-            _ = model.commands.run(model.parse(line), in: &model.runner)
+            _ = model.state.commands.run(model.parse(line), in: &model.runner)
             let isAction = model.history.journal.count > count
             if isAction { actions.append((lines.count, model.history.moves)) }
             if isAction || line.hasPrefix("run") { lines.append(line) }
@@ -136,7 +139,7 @@ struct ComparisonClaimTests {
         let removed = actions[try #require(chosen)]
         model.change(PastEntry(moves: removed.move...removed.move), to: nil)
         while model.isSearching { model.advanceSearch() }
-        let sides = try #require(model.input.overlay?.unwrapped(as: ComparisonOverlay.self)).sides
+        let sides = try #require(model.modes.overlay?.unwrapped(as: ComparisonOverlay.self)).sides
         var edited = lines
         edited.remove(at: removed.line)
         let witnesses = try [edited, lines].map { try Witness(setup, $0, until: sides.time) }

@@ -2,9 +2,12 @@ import RaftSim
 import TerminalUI
 import Testing
 
+@testable import Controls
 @testable import NodeTable
+@testable import Panes
 @testable import PictureParts
 @testable import SideViews
+@testable import UIState
 @testable import Visualizer
 
 @Suite("Controls and their labels")
@@ -65,7 +68,7 @@ struct ControlTests {
     @Test("the selected node has a pointer, and its whole band takes a click")
     func selectedNode() throws {
         var model = modelAfter(elected, size: Size(width: 200, height: 50))
-        model.pin(.rows)
+        model.state.pin(.rows)
         press("4", on: &model)
         let buffer = screen(of: model)
         let name = try #require(model.table.point(of: NodeID(4)))

@@ -1,8 +1,11 @@
-@testable import SideViews
 import RaftSim
 import TestSupport
 import Testing
 
+@testable import Controls
+@testable import Panes
+@testable import SideViews
+@testable import UIState
 @testable import Visualizer
 
 @Suite("Extreme numbers and times")
@@ -20,7 +23,7 @@ struct ExtremeValueTests {
         let start: Model = modelAfter(
             "campaign n1\nrun 50ms\npropose n1 put x 1\nrun 5ms", nodes: 3)
         let before: String = screen(of: start).text
-        for query in PromptQuery.table {
+        for query in Query.table {
             for argument in Self.arguments {
                 let line = "\(query.name) \(argument.replacing("#", with: "\(number)"))"
                 var app = LinearApp(model: start)

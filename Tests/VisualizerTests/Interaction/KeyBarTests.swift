@@ -3,6 +3,9 @@ import RaftSim
 import TerminalUI
 import Testing
 
+@testable import Controls
+@testable import Panes
+@testable import UIState
 @testable import Visualizer
 
 @Suite("The key bar")
@@ -32,7 +35,7 @@ struct KeyBarTests {
         #expect(!places.contains(nil))
         for typed in [" ", " ", "x", "s", "|12\n", "3", ".", "⎋", "H", "X", "r", "⎋", ">"] {
             press(typed, on: &model)
-            if typed == "s" { model.clearNotice() }
+            if typed == "s" { model.state.clearNotice() }
             #expect(keys.map { column(of: $0, in: model) } == places, "\(typed): \(bar(of: model))")
         }
     }
@@ -42,7 +45,7 @@ struct KeyBarTests {
         var model: Model = model(width: width)
         for typed in ["", " ", " 3", "x"] {
             press(typed, on: &model)
-            model.clearNotice()
+            model.state.clearNotice()
             #expect(["| partition", "w why"].allSatisfy(bar(of: model).contains), "\(typed)")
         }
         #expect(bar(of: model).contains("X restart"))
@@ -55,7 +58,7 @@ struct KeyBarTests {
         var model: Model = model(width: 140)
         let x: Int = try #require(column(of: ":say caption", in: model))
         model.click(RootView(model).target(at: Point(x: x, y: 35)))
-        #expect(model.input.prompt?.field.text == "say ")
+        #expect(model.modes.prompt?.field.text == "say ")
     }
 
     @Test("the last places undo the faults, and name their node")
@@ -82,7 +85,7 @@ struct KeyBarTests {
         let x: Int = try #require(column(of: "S back", in: model))
         #expect(screen(of: model)[x, 35].style == .hintKey)
         model.update(.goStart)
-        model.clearNotice()
+        model.state.clearNotice()
         #expect(column(of: "S back", in: model) == x && screen(of: model)[x, 35].style == .border)
     }
 

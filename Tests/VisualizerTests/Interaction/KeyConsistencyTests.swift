@@ -4,7 +4,10 @@ import TerminalUI
 import TestSupport
 import Testing
 
+@testable import Controls
 @testable import NodeTable
+@testable import Panes
+@testable import UIState
 @testable import Visualizer
 
 @Suite("Keys behave the same everywhere")
@@ -12,8 +15,8 @@ struct KeyConsistencyTests {
     /// A paused cluster in which n3 leads.
     private func led(_ more: String = "", _ width: Int = 80, _ height: Int = 24) -> Model {
         var model = modelAfter("run 300ms\n" + more, size: Size(width: width, height: height))
-        model.pin(.rows)
-        model.clearNotice()
+        model.state.pin(.rows)
+        model.state.clearNotice()
         return model
     }
 
@@ -44,10 +47,10 @@ struct KeyConsistencyTests {
         model.offer(lessons: [LessonGroup(name: "group", summary: "", lessons: [])])
         press(opening, on: &model)
         let before = screen(of: model)
-        #expect(!model.input.modes.all.isEmpty)
+        #expect(!model.modes.all.isEmpty)
         model.handle(.function(9))
         #expect(screen(of: model).text.contains("f9"))
-        model.clearNotice()
+        model.state.clearNotice()
         #expect(screen(of: model) == before)
     }
 
@@ -57,10 +60,10 @@ struct KeyConsistencyTests {
     func crashFromPage(opening: String, node: Int) {
         var model = led()
         press(opening, on: &model)
-        #expect(model.input.overlay != nil)
+        #expect(model.modes.overlay != nil)
         press("x", on: &model)
         #expect(model.world.nodes.filter { !$0.isUp }.map(\.id) == [NodeID(node)])
-        #expect(model.input.overlay == nil)
+        #expect(model.modes.overlay == nil)
     }
 
     @Test("x on a message's page drops that message, or says why not, and crashes no node")
@@ -68,9 +71,9 @@ struct KeyConsistencyTests {
         var model = led("propose n3 put x 1\nrun until sent MsgApp")
         let number = try #require(model.world.network.flights.last).number
         press(":inspect m\(number)\nx", on: &model)
-        #expect(model.world.network.flight(number) == nil && model.input.overlay == nil)
+        #expect(model.world.network.flight(number) == nil && model.modes.overlay == nil)
         press(":inspect m1\nx", on: &model)
-        #expect(model.input.notice?.isError == true && model.input.overlay != nil)
+        #expect(model.input.notice?.isError == true && model.modes.overlay != nil)
         #expect(model.world.nodes.allSatisfy { $0.isUp })
     }
 
@@ -86,9 +89,9 @@ struct KeyConsistencyTests {
         models.append(sending)
         var meanings: [Character: Set<String>] = [:]
         for var model in models {
-            model.selectedNode = NodeID(1)
-            #expect(Set(model.menu.map(\.key)).count == model.menu.count)
-            for item in model.menu { meanings[item.key, default: []].insert(item.title) }
+            model.state.selectedNode = NodeID(1)
+            #expect(Set(model.state.menu.map(\.key)).count == model.state.menu.count)
+            for item in model.state.menu { meanings[item.key, default: []].insert(item.title) }
         }
         #expect(meanings.filter { $0.value.count > 1 } == [:])
         #expect(["v", "6", "7", "m", "x"].allSatisfy { meanings[$0] != nil })
@@ -105,7 +108,7 @@ struct KeyConsistencyTests {
         var model = led()
         press("\(node)a", on: &model)
         let text = screen(of: model).text
-        #expect(model.menu.filter { !isShown($0, in: text) } == [])
+        #expect(model.state.menu.filter { !isShown($0, in: text) } == [])
     }
 
     @Test("a menu that does not fit counts what is hidden above and below")
@@ -114,7 +117,7 @@ struct KeyConsistencyTests {
         press("a", on: &model)
         func hidden() -> Int {
             let text = screen(of: model).text
-            return model.menu.count { !isShown($0, in: text) }
+            return model.state.menu.count { !isShown($0, in: text) }
         }
         #expect(screen(of: model).text.contains("↓ \(hidden()) more"))
         model.handle(.up)
@@ -125,7 +128,7 @@ struct KeyConsistencyTests {
     func crashFromMenu() {
         var model = led()
         press("2ax", on: &model)
-        #expect(!model.world.nodes[1].isUp && model.input.overlay == nil)
+        #expect(!model.world.nodes[1].isUp && model.modes.overlay == nil)
     }
 
     // MARK: Time
@@ -157,7 +160,7 @@ struct KeyConsistencyTests {
         let text = "raftarium 1\ncluster nodes=3\n\(line)\nrun 1s\ncrash n1"
         let walkthrough = try Walkthrough(script: text)
         var model = Model(walkthrough: walkthrough, startsPresentation: true)
-        #expect(model.isPresenting == isLesson && model.lessonState.hasCaptions == isLesson)
+        #expect(model.state.isPresenting == isLesson && model.lessonState.hasCaptions == isLesson)
         #expect(model.history.moves == 0 && !model.playback.isPlaying)
         press("G", on: &model)
         #expect(!model.world.nodes[0].isUp)

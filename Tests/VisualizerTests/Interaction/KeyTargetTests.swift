@@ -2,6 +2,9 @@ import RaftSim
 import TerminalUI
 import Testing
 
+@testable import Controls
+@testable import Panes
+@testable import UIState
 @testable import Visualizer
 
 @Suite("The target of a key")
@@ -29,11 +32,11 @@ struct KeyTargetTests {
     func digits() {
         var model = KeyTargetTests.led()
         press("5ic5", on: &model)
-        #expect(model.selectedNode == NodeID(5))
+        #expect(model.state.selectedNode == NodeID(5))
         press("i", on: &model)
         #expect(!model.world.isIsolated(NodeID(5)))
         press("⎋", on: &model)
-        #expect(model.selectedNode == nil)
+        #expect(model.state.selectedNode == nil)
     }
 
     @Test("i reconnects a node with one command, which one S undoes")
@@ -44,8 +47,8 @@ struct KeyTargetTests {
         #expect(deeds == ["heal n3"])
         #expect(model.input.notice?.text == "heal n3")
         #expect(!model.world.isIsolated(NodeID(3)))
-        let row = try #require(model.story.rows.last)
-        #expect(model.headline(of: row) == "n3 is reconnected to all other nodes")
+        let row = try #require(model.state.story.rows.last)
+        #expect(model.state.headline(of: row) == "n3 is reconnected to all other nodes")
         press("S", on: &model)
         #expect(model.world.isIsolated(NodeID(3)))
     }
@@ -93,12 +96,12 @@ struct KeyTargetTests {
         #expect(bottom(model).contains("which node (1 to 5)?"))
         #expect(screen(of: model).text.contains("There is no leader") == "pP".contains(key))
         press("xq 90\n", on: &model)
-        #expect(model.world.digest == before && model.input.prompt != nil)
+        #expect(model.world.digest == before && model.modes.prompt != nil)
         press("⎋", on: &model)
-        #expect(model.world.digest == before && model.input.prompt == nil)
+        #expect(model.world.digest == before && model.modes.prompt == nil)
         press("\(key)4", on: &model)
         if key == "p" { press("\n", on: &model) }
-        #expect(model.selectedNode == NodeID(4))
+        #expect(model.state.selectedNode == NodeID(4))
         #expect(model.world.digest != before)
         #expect(model.world.nodes[0].isUp && !model.world.isIsolated(NodeID(1)))
     }

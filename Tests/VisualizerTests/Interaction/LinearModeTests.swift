@@ -5,7 +5,10 @@ import TerminalUI
 import TestSupport
 import Testing
 
+@testable import Controls
+@testable import Panes
 @testable import SideViews
+@testable import UIState
 @testable import Visualizer
 
 /// A linear-mode conversation whose piped transcript is stored as a snapshot.
@@ -244,7 +247,7 @@ struct LinearModeTests {
     private func answer(_ line: String, _ scene: ActionFixture, _ app: inout LinearApp) -> [String]
     {
         var said = app.answer(line)
-        if let typed = scene.typed, app.model.input.prompt != nil { said += app.answer(typed) }
+        if let typed = scene.typed, app.model.modes.prompt != nil { said += app.answer(typed) }
         return said
     }
 
@@ -275,7 +278,7 @@ struct LinearModeTests {
             if !passesTime.contains(action) {
                 #expect(app.model.world.digest == screen.world.digest, "\(line): \(said)")
                 #expect(app.model.history.place == screen.history.place, "\(line): \(said)")
-                #expect(app.model.selectedNode == screen.selectedNode, "\(line)")
+                #expect(app.model.state.selectedNode == screen.selectedNode, "\(line)")
             }
             #expect(app.isOver == (action == .quit))
         }
@@ -305,7 +308,7 @@ struct LinearModeTests {
                 seen[name] = action
             }
         }
-        for query in PromptQuery.linearQueries where query.takes([]) {
+        for query in LinearQuery.table where query.takes([]) {
             let action = seen[query.name]
             #expect(action == nil, "\(query.name)")
             #expect(
@@ -328,7 +331,7 @@ struct LinearModeTests {
                 let said = app.answer("read")
                 #expect(said.count > 1 && said[0].hasPrefix("Pane: "), "\(side)")
             }
-            for query in PromptQuery.linearQueries where query.takes([]) && query.name != "cancel" {
+            for query in LinearQuery.table where query.takes([]) && query.name != "cancel" {
                 let said = app.answer(query.name)
                 #expect(!said.isEmpty && !said[0].hasPrefix("Error: \(query.name):"), "\(said)")
             }

@@ -3,6 +3,9 @@ import RaftSim
 import TerminalUI
 import Testing
 
+@testable import Controls
+@testable import Panes
+@testable import UIState
 @testable import Visualizer
 
 @Suite("All input takes the same route through the modes")
@@ -115,10 +118,10 @@ struct ModeTests {
         var model = Self.start
         press(keys, on: &model)
         for count in [2, 1] {
-            #expect(model.input.modes.all.count == count)
+            #expect(model.modes.all.count == count)
             model.handle(.escape)
         }
-        #expect(model.input.modes.all.isEmpty)
+        #expect(model.modes.all.isEmpty)
     }
 
     @Test("the wheel over the nodes selects a node, and keeps the selection in the list of actions")
@@ -126,9 +129,9 @@ struct ModeTests {
         var model = Self.start
         press("=j", on: &model)
         let entry = try #require(model.selection.entry)
-        let table = try #require(model.layout?.table)
+        let table = try #require(model.state.layout?.table)
         model.handle(.mouse(MouseEvent(.wheelDown, at: Point(x: table.x, y: table.y))))
-        #expect(model.selectedNode == NodeID(1))
+        #expect(model.state.selectedNode == NodeID(1))
         #expect(model.selection.entry == entry)
     }
 }

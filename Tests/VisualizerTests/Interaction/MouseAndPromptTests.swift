@@ -4,8 +4,11 @@ import TerminalUI
 import TestSupport
 import Testing
 
+@testable import Controls
 @testable import NodeTable
+@testable import Panes
 @testable import PictureParts
+@testable import UIState
 @testable import Visualizer
 
 @Suite("Mouse, cursor and prompt")
@@ -48,12 +51,12 @@ struct MouseAndPromptTests {
     func node() throws {
         var model = model()
         try click("n4 follower", on: &model)
-        #expect(model.selectedNode == NodeID(4))
+        #expect(model.state.selectedNode == NodeID(4))
         #expect(model.selection.focus == .nodes)
         try click("n4 follower", on: &model)
-        #expect(model.selectedNode == NodeID(4))
+        #expect(model.state.selectedNode == NodeID(4))
         press("⎋", on: &model)
-        #expect(model.selectedNode == nil)
+        #expect(model.state.selectedNode == nil)
     }
 
     @Test("a click in the log moves the cursor there and shows the entry's lifecycle")
@@ -64,7 +67,7 @@ struct MouseAndPromptTests {
         #expect(screen(model).text.contains("put x 1"))
         #expect(RootView(model).cursor(in: Rect(model.size)) != nil)
         model.handle(.enter)
-        guard let page = model.input.page else {
+        guard let page = model.modes.page else {
             Issue.record("enter opened no page")
             return
         }
@@ -76,8 +79,10 @@ struct MouseAndPromptTests {
         var model = model()
         let point = try place(of: "n3 commits entry 1", in: model)
         try click("n3 commits entry 1", on: &model)
-        let selected = try #require(model.selectedRow)
-        #expect(model.headline(of: model.story.rows[selected]).contains("n3 commits entry 1"))
+        let selected = try #require(model.state.selectedRow)
+        #expect(
+            model.state.headline(of: model.state.story.rows[selected]).contains(
+                "n3 commits entry 1"))
         #expect(RootView(model).cursor(in: Rect(model.size))?.y == point.y)
     }
 
@@ -85,11 +90,11 @@ struct MouseAndPromptTests {
     func hint() throws {
         var model = model()
         model.perform("propose leader put x 1")
-        model.clearNotice()
+        model.state.clearNotice()
         let steps = model.history.stepCount
         try click("s step", on: &model)
         #expect(model.history.stepCount > steps)
-        model.clearNotice()
+        model.state.clearNotice()
         try click("Why ", on: &model)
         #expect(model.selection.focus == .why)
     }
@@ -101,9 +106,9 @@ struct MouseAndPromptTests {
         #expect(model.input.notice != nil)
         let steps = model.history.stepCount
         for x in 0..<120 {
-            model.showNotice("a notice")
+            model.state.showNotice("a notice")
             model.handle(.mouse(MouseEvent(.click, at: Point(x: x, y: 39))))
-            #expect(model.input.notice == nil && model.input.overlay == nil && !model.hasQuit)
+            #expect(model.input.notice == nil && model.modes.overlay == nil && !model.hasQuit)
         }
         #expect(model.history.stepCount == steps && model.world.nodes.allSatisfy(\.isUp))
     }
@@ -116,7 +121,7 @@ struct MouseAndPromptTests {
         for _ in 0..<16 { model.handle(.down) }
         let point = try place(of: "set faults on a link", in: model)
         model.handle(.mouse(MouseEvent(.click, at: point)))
-        #expect(model.input.prompt?.field.text == "link n2 ")
+        #expect(model.modes.prompt?.field.text == "link n2 ")
     }
 
     @Test("the focus never stays on a hidden pane")
@@ -127,7 +132,7 @@ struct MouseAndPromptTests {
             model.handle(.tab)
             model.handle(.character("z"))
             let focus = model.selection.focus
-            #expect(model.layout?.rect(of: focus == .log ? .nodes : focus) != nil)
+            #expect(model.state.layout?.rect(of: focus == .log ? .nodes : focus) != nil)
         }
     }
 
@@ -135,12 +140,12 @@ struct MouseAndPromptTests {
     func rows(height: Int) throws {
         var model = model(Size(width: 90, height: height))
         model.perform("client c1 put y 1")
-        model.pin(.rows)
+        model.state.pin(.rows)
         for number in 1...5 {
             let role = model.world.leader == NodeID(number) ? "LEADER" : "follower"
             let point = try place(of: "n\(number) \(role)", in: model)
             model.handle(.mouse(MouseEvent(.click, at: point)))
-            #expect(model.selectedNode == NodeID(number))
+            #expect(model.state.selectedNode == NodeID(number))
         }
     }
 
@@ -153,7 +158,7 @@ struct MouseAndPromptTests {
         ] {
             model.setUp(line)
         }
-        model.pause()
+        model.state.pause()
         #expect(model.world.nodes[3...].allSatisfy { $0.peer.raft.log.entries.lastIndex == 2 })
         #expect(try model.note(of: 1).contains(/^●○│○ .*can't commit/))
     }
@@ -163,7 +168,7 @@ struct MouseAndPromptTests {
         var model = model()
         let point = try place(of: "n3 commits entry 1", in: model)
         model.handle(.mouse(MouseEvent(.wheelUp, at: point)))
-        #expect(model.selectedRow != nil && model.selection.focus == .nodes)
+        #expect(model.state.selectedRow != nil && model.selection.focus == .nodes)
         let log = try place(of: "noop", in: model)
         model.handle(.mouse(MouseEvent(.wheelUp, at: log)))
         #expect(model.selection.logOffset == 1)
@@ -194,24 +199,25 @@ struct MouseAndPromptTests {
     @Test("a filter shows only matching rows, is displayed, and is cleared by esc")
     func filter() {
         var model = model()
-        let all = model.visibleRows.count
+        let all = model.state.visibleRows.count
         type("&n4 votes\n", into: &model)
-        #expect(!model.visibleRows.isEmpty && model.visibleRows.count < all)
-        for row in model.visibleRows {
+        #expect(!model.state.visibleRows.isEmpty && model.state.visibleRows.count < all)
+        for row in model.state.visibleRows {
             #expect(
-                model.filter.shows(model.story.rows[row], of: model.history.events, model.l10n))
+                model.state.filter.shows(
+                    model.state.story.rows[row], of: model.history.events, model.l10n))
         }
         #expect(screen(model).text.contains("n4 votes"))
         model.handle(.escape)
-        #expect(model.filter.isEmpty && model.visibleRows.count == all)
+        #expect(model.state.filter.isEmpty && model.state.visibleRows.count == all)
     }
 
     @Test("a word appended to the filter narrows it")
     func secondWord() {
         var model = ActionFixture.model(ActionFixture.proposed, nodes: 5)
         for key in ActionFixture.keys("&votes\n&n3\n") { model.handle(key) }
-        #expect(model.filter.kinds == [.votes])
-        #expect(model.filter.nodes == [NodeID(3)])
+        #expect(model.state.filter.kinds == [.votes])
+        #expect(model.state.filter.nodes == [NodeID(3)])
     }
 
     @Test("a filter parses nodes, event kinds and free text")
@@ -228,14 +234,14 @@ struct MouseAndPromptTests {
         type(":lay", into: &model)
         #expect(screen(model).text.contains("layout "))
         model.handle(.tab)
-        #expect(model.input.prompt?.field.text == "layout ")
+        #expect(model.modes.prompt?.field.text == "layout ")
         #expect(screen(model).text.contains("layout auto"))
         type("hall\n", into: &model)
-        #expect(model.layout?.arrangement == .hall)
+        #expect(model.state.layout?.arrangement == .hall)
         type(":layout auto\n", into: &model)
-        #expect(model.layout?.arrangement == .rows)
+        #expect(model.state.layout?.arrangement == .rows)
         type(":layout panes\n", into: &model)
-        #expect(model.layout?.arrangement == .medium)
+        #expect(model.state.layout?.arrangement == .medium)
     }
 
     @Test("g lists the keys that can follow it; gl selects the leader")
@@ -244,10 +250,10 @@ struct MouseAndPromptTests {
         type("g", into: &model)
         #expect(screen(model).text.contains("Select the leader."))
         type("l", into: &model)
-        #expect(model.selectedNode == model.world.leader)
+        #expect(model.state.selectedNode == model.world.leader)
         type("g", into: &model)
         model.handle(.escape)
-        #expect(model.input.modes.all.isEmpty)
+        #expect(model.modes.all.isEmpty)
     }
 
     @Test("y copies the focused pane to the terminal's clipboard once")
@@ -277,13 +283,13 @@ struct MouseAndPromptTests {
 
     @Test("typing replaces a suggestion, but not what was edited or opened for editing")
     func suggestions() {
-        #expect(modelAfter(keys: "pput y 2").input.prompt?.field.text == "put y 2")
-        #expect(modelAfter(keys: "a4get x").input.prompt?.field.text == "propose n1 get x")
-        #expect(modelAfter(keys: ":say one\n;!").input.prompt?.field.text == "one!")
+        #expect(modelAfter(keys: "pput y 2").modes.prompt?.field.text == "put y 2")
+        #expect(modelAfter(keys: "a4get x").modes.prompt?.field.text == "propose n1 get x")
+        #expect(modelAfter(keys: ":say one\n;!").modes.prompt?.field.text == "one!")
         var edited: Model = modelAfter(keys: "p")
         edited.handle(.backspace)
         press("7", on: &edited)
-        #expect(edited.input.prompt?.field.text == "put x 7")
+        #expect(edited.modes.prompt?.field.text == "put x 7")
     }
 
     @Test("ctrl-u clears the search in help")

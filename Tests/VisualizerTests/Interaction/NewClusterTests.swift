@@ -4,7 +4,10 @@ import TerminalUI
 import TestSupport
 import Testing
 
+@testable import Controls
 @testable import NodeTable
+@testable import Panes
+@testable import UIState
 @testable import Visualizer
 
 @Suite("A new cluster on a terminal")
@@ -12,7 +15,7 @@ struct NewClusterTests {
     private func model(_ keys: String = "") -> Model {
         var model = Model(setup: ClusterSetup(options: .ofTerminalSession))
         model.preferences.newClusterOptions = .ofTerminalSession
-        model.pin(.rows)
+        model.state.pin(.rows)
         press(" " + keys, on: &model)
         return model
     }

@@ -1,6 +1,9 @@
 import TerminalUI
 import Testing
 
+@testable import Controls
+@testable import Panes
+@testable import UIState
 @testable import Visualizer
 
 @Suite("Pasted text")
@@ -15,7 +18,7 @@ struct PasteTests {
     func noPrompt() {
         let model = model([.paste("run until quiet\n")])
         #expect(!model.hasQuit)
-        #expect(model.input.prompt?.field.text == "run until quiet")
+        #expect(model.modes.prompt?.field.text == "run until quiet")
         #expect(model.history.moves == 0)
     }
 
@@ -24,9 +27,9 @@ struct PasteTests {
         let keys: [Key] = [.character(":"), .paste("run until leader\ncrash n2\r")]
         let waiting = model(keys)
         #expect(waiting.history.moves == 0)
-        #expect(waiting.input.prompt?.field.text.contains("\n") == true)
+        #expect(waiting.modes.prompt?.field.text.contains("\n") == true)
         let done = model(keys + [.enter])
-        #expect(done.input.prompt == nil)
+        #expect(done.modes.prompt == nil)
         #expect(done.world.leader != nil)
         #expect(done.world.nodes[1].isUp == false)
     }
@@ -36,7 +39,7 @@ struct PasteTests {
         let model = model([.paste("crash n1\nnonsense\ncrash n2"), .enter])
         #expect(model.world.nodes[0].isUp == false)
         #expect(model.world.nodes[1].isUp)
-        #expect(model.input.prompt?.field.text == "nonsense\ncrash n2")
+        #expect(model.modes.prompt?.field.text == "nonsense\ncrash n2")
         #expect(model.input.notice?.isError == true)
     }
 
@@ -46,22 +49,22 @@ struct PasteTests {
     func paragraph(end: String) {
         let say: [Key] = ":say ".map(Key.character)
         let model = model(say + [.burst("When its timer runs out, it becomes\n\(end)")])
-        #expect(model.input.prompt?.field.text.hasSuffix("becomes \(end)") == true)
+        #expect(model.modes.prompt?.field.text.hasSuffix("becomes \(end)") == true)
     }
 
     @Test("a sentence that is pasted by mistake doesn't act as keys")
     func prose() {
         let model = model([.burst("except the next quorum")])
         #expect(!model.hasQuit && model.history.moves == 0)
-        #expect(model.input.prompt?.field.text == "except the next quorum")
+        #expect(model.modes.prompt?.field.text == "except the next quorum")
     }
 
     @Test("a burst of input counts as a paste, even without bracketed paste")
     func burst() {
         let pasted = model([.burst("run until quiet")])
-        #expect(pasted.input.prompt?.field.text == "run until quiet")
+        #expect(pasted.modes.prompt?.field.text == "run until quiet")
         let lines = model([.character(":"), .burst("crash n1\ncrash n2\n")])
-        #expect(lines.input.prompt?.field.text == "crash n1\ncrash n2")
+        #expect(lines.modes.prompt?.field.text == "crash n1\ncrash n2")
         // Input from a program that types commands still counts as key presses.
         #expect(model([.burst(":crash n2\n")]).world.nodes[1].isUp == false)
         #expect(model([.character(":"), .burst("crash n2\n")]).world.nodes[1].isUp == false)
@@ -85,7 +88,7 @@ struct PasteTests {
     @Test("a paste over the length limit is truncated, with a notice")
     func limit() {
         let model = model([.paste(String(repeating: "x", count: TextField.limit + 7))])
-        #expect(model.input.prompt?.field.text.count == TextField.limit)
+        #expect(model.modes.prompt?.field.text.count == TextField.limit)
         #expect(model.input.notice?.text.contains("7 pasted characters") == true)
     }
 }

@@ -4,7 +4,10 @@ import TerminalUI
 import TestSupport
 import Testing
 
+@testable import Controls
 @testable import Narrators
+@testable import Panes
+@testable import UIState
 @testable import Visualizer
 
 @Suite("Custom keys and themes")
@@ -77,7 +80,7 @@ struct PreferencesTests {
         #expect(model.playback.isPlaying != before)
         var buffer = ScreenBuffer(size: Size(width: 120, height: 40), glyphs: .unicode)
         model.handle(.resize(buffer.size))
-        model.clearNotice()
+        model.state.clearNotice()
         RootView(model).render(in: buffer.bounds, on: &buffer)
         let last = buffer.text.split(separator: "\n").last ?? ""
         #expect(last.contains("f7 "))
@@ -106,11 +109,11 @@ struct PreferencesTests {
         #expect(app.terminal.screen?.text.contains("three") == true)
         var model = app.model
         model.handle(.escape)
-        #expect(model.preferences.themes.entry.name == "two" && model.input.overlay == nil)
+        #expect(model.preferences.themes.entry.name == "two" && model.modes.overlay == nil)
         for key in [Key.character("t"), .up, .enter] { model.handle(key) }
-        #expect(model.preferences.themes.entry.name == "one" && model.input.overlay == nil)
+        #expect(model.preferences.themes.entry.name == "one" && model.modes.overlay == nil)
         for key in [Key.character("t"), .end, .character("t")] { model.handle(key) }
-        #expect(model.preferences.themes.entry.name == "one" && model.input.overlay == nil)
+        #expect(model.preferences.themes.entry.name == "one" && model.modes.overlay == nil)
     }
 
     @Test(":theme accepts and completes a name, and reports errors")

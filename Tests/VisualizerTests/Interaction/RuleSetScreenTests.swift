@@ -2,6 +2,9 @@ import RaftSim
 import TerminalUI
 import Testing
 
+@testable import Controls
+@testable import Panes
+@testable import UIState
 @testable import Visualizer
 
 @Suite("Rule sets on the screen")
@@ -12,9 +15,10 @@ struct RuleSetScreenTests {
     func statusLine(rules: RuleSet) throws {
         var model = modelAfter("run until leader")
         model.handle(.resize(Size(width: 80, height: 24)))
-        model.pin(.rows)
+        model.state.pin(.rows)
         press(":rules \(rules.rawValue)\n:run until leader\n", on: &model)
-        let line: String = screen(of: model).text(in: try #require(model.layout?.rect(of: .time)))
+        let line: String = screen(of: model).text(
+            in: try #require(model.state.layout?.rect(of: .time)))
         #expect(line.contains("\(rules.rawValue) rules") == (rules != .default))
     }
 
@@ -48,7 +52,7 @@ struct RuleSetScreenTests {
         press(":rules papr\n", on: &model)
         #expect(model.input.notice?.text.contains("default | paper | tinykv | etcd") == true)
         #expect(model.world.leader != nil)
-        #expect(PromptQuery.completions(of: "rules t") == ["tinykv"])
+        #expect(Query.completions(of: "rules t") == ["tinykv"])
     }
 
     @Test("under the paper's rules, a restart loses commitIndex and a follower redirects")
@@ -56,7 +60,7 @@ struct RuleSetScreenTests {
         var model = modelAfter(
             "cluster nodes=3 rules=paper\ncampaign n1\nrun until leader\npropose n1 put x 1\n"
                 + "run until applied 1 on all\nrun 100ms\nrun until sent MsgApp")
-        model.pin(.rows)
+        model.state.pin(.rows)
         #expect(screen(of: model).text.contains(/heartbeat\)? +n1 LEADER/))
         press("2\n", on: &model)
         #expect(screen(of: model).text.contains("lastApplied 1"))

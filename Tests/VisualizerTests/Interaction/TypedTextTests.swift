@@ -2,6 +2,9 @@ import RaftSim
 import TerminalUI
 import Testing
 
+@testable import Controls
+@testable import Panes
+@testable import UIState
 @testable import Visualizer
 
 @Suite("Typed text is neither lost nor run by accident")
@@ -14,7 +17,7 @@ struct TypedTextTests {
         press(":say ", on: &model)
         model.handle(isBracketed ? .paste(paragraph) : .burst(paragraph))
         press("\n", on: &model)
-        #expect(model.captions.map(\.text) == ["Next we crash n1"])
+        #expect(model.state.captions.map(\.text) == ["Next we crash n1"])
         #expect(model.world.leader == NodeID(1))
     }
 
@@ -28,22 +31,22 @@ struct TypedTextTests {
     @Test("a mistyped command stays at the prompt, and an impossible one doesn't")
     mutating func typo() {
         press(":sya A long sentence.\n", on: &model)
-        #expect(model.input.prompt?.field.text == "sya A long sentence." && model.input.hasError)
+        #expect(model.modes.prompt?.field.text == "sya A long sentence." && model.input.hasError)
         press(":crash n9\n", on: &model)
-        #expect(model.input.prompt == nil && model.input.hasError)
+        #expect(model.modes.prompt == nil && model.input.hasError)
     }
 
     @Test("alt-enter leaves the prompt open")
     mutating func unknownKey() {
         press(":say Half", on: &model)
         model.handle(.alt("\r"))
-        #expect(model.input.prompt?.field.text == "say Half")
+        #expect(model.modes.prompt?.field.text == "say Half")
     }
 
     @Test("undo after a title leaves the caption before it alone")
     mutating func undoAfterTitle() {
         press(":say Kept.\n:title Mine\nu", on: &model)
-        #expect(model.captions.map(\.text) == ["Kept."])
+        #expect(model.state.captions.map(\.text) == ["Kept."])
     }
 
     @Test("a window that is too small says what a key did")

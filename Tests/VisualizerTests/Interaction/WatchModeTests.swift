@@ -6,6 +6,9 @@ import TerminalUI
 import TestSupport
 import Testing
 
+@testable import Controls
+@testable import Panes
+@testable import UIState
 @testable import Visualizer
 
 /// A run of the user's own cluster, shown in the usual UI.
@@ -76,12 +79,12 @@ struct WatchModeTests {
         let session = try Session(script: more)
         let joined = try Walkthrough(session)
         var model = try Self.model()
-        model.selectedNode = NodeID(3)
+        model.state.selectedNode = NodeID(3)
         let moment = model.world.now
         _ = model.receive(.run(joined))
         #expect(model.world.now == moment)
         #expect(model.world.nodes.count == 4)
-        #expect(model.selectedNode == NodeID(4))
+        #expect(model.state.selectedNode == NodeID(4))
         #expect(Self.drawn(model).contains("S10"))
         // A violation stays on the screen even if another run follows.
         let isOver = !model.receive(.otherRun(joined))

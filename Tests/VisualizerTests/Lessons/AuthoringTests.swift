@@ -3,6 +3,9 @@ import TerminalUI
 import TestSupport
 import Testing
 
+@testable import Controls
+@testable import Panes
+@testable import UIState
 @testable import Visualizer
 
 /// Input typed in the UI is checked as a reader would see it: by parsing the recording again.
@@ -168,9 +171,9 @@ struct AuthoringTests {
     @Test("a list shows a question without the script's keyword, which editing it needs")
     mutating func listedQuestion() throws {
         type("ask Who wins? answer n2")
-        let entry = try #require(model.pastEntries().last)
-        #expect(model.label(of: entry) == "Who wins? Answer: n2")
-        #expect(model.text(of: entry) == "Who wins? answer n2")
+        let entry = try #require(model.state.pastEntries().last)
+        #expect(model.state.label(of: entry) == "Who wins? Answer: n2")
+        #expect(model.state.text(of: entry) == "Who wins? answer n2")
     }
 
     @Test("a focus is refused with a reason, and a headline without large letters still shows")
@@ -194,12 +197,12 @@ struct AuthoringTests {
         var reader = Model(walkthrough: try recording(), startsPresentation: true)
         press("⇟", on: &reader)
         #expect(reader.selection.focus == seen.selection.focus)
-        #expect(reader.input.overlay?.subject == seen.input.overlay?.subject)
+        #expect(reader.modes.overlay?.subject == seen.modes.overlay?.subject)
         #expect(reader.explainedRow.map(reader.headline) == seen.explainedRow.map(seen.headline))
         #expect(reader.pictured.world.steps == seen.pictured.world.steps)
         #expect(PageFigure(sideViewOf: reader) != nil)
         press("⇟⇟", on: &reader)
-        #expect(reader.captions.map(\.text) == ["Next."] && reader.input.overlay == nil)
+        #expect(reader.captions.map(\.text) == ["Next."] && reader.modes.overlay == nil)
     }
 
     @Test("a caption moves to the present moment, and one undo moves it back")
@@ -240,17 +243,21 @@ struct AuthoringTests {
     @Test("the page keys still turn pages after an edit, and home stays in the list")
     mutating func revising() {
         press(":step 3\n:say one\n:step 3\nr:say two\n:step 3\n⎋⇞;\n⇞", on: &model)
-        #expect(model.captions.map(\.text) == ["one"])
+        #expect(model.state.captions.map(\.text) == ["one"])
         press("G=", on: &model)
         model.handle(.home)
-        #expect(model.history.stepCount == 9 && model.selectedEntry.map(model.text) == "one")
+        #expect(
+            model.history.stepCount == 9 && model.state.selectedEntry.map(model.state.text) == "one"
+        )
     }
 
     @Test("an inserted action marks only the pages whose scene it changes")
     mutating func inserting() throws {
         type("campaign n1", "run 80ms", "say one", "run 50ms", "say two", "run 250ms", "say three")
         func insert(_ action: String, after caption: String) throws -> [Bool] {
-            model.select(try #require(model.pastEntries().first { model.text(of: $0) == caption }))
+            model.select(
+                try #require(
+                    model.state.pastEntries().first { model.state.text(of: $0) == caption }))
             model.change(nil, to: action)
             while model.isSearching { model.advanceSearch() }
             return model.runner.narrationHere.filter(\.narration.isCaption).map(\.isUnchecked)
@@ -283,6 +290,6 @@ struct AuthoringTests {
         press("=kk*crash n3\n", on: &model)
         while model.isSearching { model.advanceSearch() }
         press("=k" + key, on: &model)
-        #expect(model.captions.map(\.text) == ["(unchecked) two"])
+        #expect(model.state.captions.map(\.text) == ["(unchecked) two"])
     }
 }

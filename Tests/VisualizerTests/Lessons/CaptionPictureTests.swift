@@ -1,6 +1,9 @@
 import TerminalUI
 import Testing
 
+@testable import Controls
+@testable import Panes
+@testable import UIState
 @testable import Visualizer
 
 @Suite("The picture shows what the caption says")

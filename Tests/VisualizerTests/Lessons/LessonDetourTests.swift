@@ -2,6 +2,9 @@ import RaftSim
 import TerminalUI
 import Testing
 
+@testable import Controls
+@testable import Panes
+@testable import UIState
 @testable import Visualizer
 
 @Suite("Between the pages of a lesson")
@@ -29,16 +32,16 @@ struct LessonDetourTests {
     func afterQuestion() {
         var model = snapshotLesson(at: "its snapshot, because")
         model.handle(.pageDown)
-        #expect(model.captions.count == 1)
-        #expect(model.captions.first?.text.contains("What can n1 send it?") == true)
+        #expect(model.state.captions.count == 1)
+        #expect(model.state.captions.first?.text.contains("What can n1 send it?") == true)
     }
 
     @Test("a caption in an experiment that was left does not cost the page")
     func captionedExperiment() {
         var model = snapshotLesson(at: "travels in two chunks")
         press("x:say Mine.\n", on: &model)
-        #expect(!model.isReadingLesson)
+        #expect(!model.state.isReadingLesson)
         model.handle(.pageDown)
-        #expect(model.isReadingLesson && model.hasUserCaptions)
+        #expect(model.state.isReadingLesson && model.hasUserCaptions)
     }
 }

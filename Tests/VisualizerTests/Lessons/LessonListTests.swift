@@ -3,6 +3,9 @@ import TerminalUI
 import TestSupport
 import Testing
 
+@testable import Controls
+@testable import Panes
+@testable import UIState
 @testable import Visualizer
 
 @Suite("The lesson list")
@@ -34,15 +37,15 @@ struct LessonListTests {
         press("L", on: &model)
         #expect(screen(of: model).text.contains("a-crash  Power fails"))
         press("log repaired", on: &model)
-        #expect(model.input.overlay?.unwrapped(as: LessonList.self)?.filter == "log repaired")
+        #expect(model.modes.overlay?.unwrapped(as: LessonList.self)?.filter == "log repaired")
         let text = screen(of: model).text
         #expect(text.contains("A follower's log is repaired") && !text.contains("Power fails"))
         press("xyz", on: &model)
         #expect(screen(of: model).text.contains("No lesson matches all of these words."))
         press("\n⎋", on: &model)
-        #expect(model.input.overlay?.unwrapped(as: LessonList.self)?.filter == "")
+        #expect(model.modes.overlay?.unwrapped(as: LessonList.self)?.filter == "")
         press("⎋", on: &model)
-        #expect(model.input.overlay == nil)
+        #expect(model.modes.overlay == nil)
     }
 
     @Test(
@@ -55,22 +58,22 @@ struct LessonListTests {
         press("L", on: &model)
         model.handle(.down)
         model.handle(.enter)
-        #expect(model.lessonState.presentation != nil && model.isInLesson)
+        #expect(model.lessonState.presentation != nil && model.state.isInLesson)
         #expect(model.world.digest != before.world.digest)
         model.handle(.pageDown)
         press("1x", on: &model)
         // Opening another lesson does not change where esc returns to.
         press(":lessons log-repair\n", on: &model)
         press("3⎋", on: &model)
-        #expect(model.isInLesson && model.selectedNode == nil)
+        #expect(model.state.isInLesson && model.state.selectedNode == nil)
         press("⎋", on: &model)
-        #expect(!model.isInLesson)
+        #expect(!model.state.isInLesson)
         #expect(model.world.digest == before.world.digest)
         #expect(model.history.place == before.history.place)
-        #expect(model.selectedNode == NodeID(2))
+        #expect(model.state.selectedNode == NodeID(2))
         #expect(model.playback.isPlaying == isPlaying)
         press("⎋⎋", on: &model)
-        #expect(!model.isInLesson)
+        #expect(!model.state.isInLesson)
     }
 
     @Test("a later group is folded until the selection enters it")
@@ -85,7 +88,7 @@ struct LessonListTests {
         for _ in 0..<2 { model.handle(.right) }
         #expect(screen(of: model).text.contains("late  Last"))
         model.handle(.left)
-        #expect(model.input.overlay?.unwrapped(as: LessonList.self)?.selected == 2)
+        #expect(model.modes.overlay?.unwrapped(as: LessonList.self)?.selected == 2)
     }
 
     @Test("a lesson says so if it does not use the rule set that the user chose")
@@ -134,9 +137,9 @@ struct LessonListTests {
         #expect(app.answer("2").first == "1. log-repair: A follower's log is repaired.")
         let opened = app.answer("1")
         #expect(opened.contains { $0.contains("A crash") })
-        #expect(app.model.isInLesson)
+        #expect(app.model.state.isInLesson)
         _ = app.answer("lessons off")
-        #expect(app.model.world.digest == before && !app.model.isInLesson)
+        #expect(app.model.world.digest == before && !app.model.state.isInLesson)
         #expect(app.answer("lessons nothing").last?.hasPrefix("Error") == true)
     }
 
@@ -152,14 +155,14 @@ struct LessonListTests {
         #expect(
             model.history.branch.name == "can-1" && screen(of: model).text.contains("Step 1 of"))
         model.handle(.pageDown)
-        #expect(model.history.place == page && model.isOnScript)
+        #expect(model.history.place == page && model.state.isOnScript)
     }
 
     @Test("esc does not go back to the first lesson of a lecture")
     func lecture() {
         var model = cluster()
         model.open(Self.lessons[0].lessons[0])
-        model.lessonState.suspended = []
+        model.suspended = []
         for _ in 0..<40 where model.lessonState.lessonName == "a-crash" { model.trigger(.nextStop) }
         press("⎋⎋", on: &model)
         #expect(model.lessonState.lessonName == "a-vote")

@@ -4,6 +4,9 @@ import TerminalUI
 import TestSupport
 import Testing
 
+@testable import Controls
+@testable import Panes
+@testable import UIState
 @testable import Visualizer
 
 @Suite("Choosing between the rows and the ring")
@@ -41,7 +44,7 @@ struct PictureChoiceTests {
     @Test("a lesson's choice lasts, and turning back undoes it")
     func lastingLook() throws {
         var model: Model = try presenting(Self.lesson)
-        model.preferPicture(option: nil, setting: .ring)
+        model.state.preferPicture(option: nil, setting: .ring)
         #expect(pictures(after: forward(4), on: &model) == [.rows, .ring, .ring, .rows])
         #expect(pictures(after: [.pageUp, .pageUp, .pageUp], on: &model) == [.ring, .ring, .rows])
     }
@@ -49,7 +52,7 @@ struct PictureChoiceTests {
     @Test("the option applies to a lesson until the lesson chooses")
     func option() throws {
         var model: Model = try presenting(Self.lesson)
-        model.preferPicture(option: .ring, setting: .rows)
+        model.state.preferPicture(option: .ring, setting: .rows)
         #expect(pictures(after: forward(4), on: &model) == [.ring, .ring, .ring, .rows])
     }
 
@@ -71,7 +74,7 @@ struct PictureChoiceTests {
         model.perform("cluster nodes=3")
         #expect(model.selection.picture == .ring)
         press(":lessons a-crash\n", on: &model)
-        #expect(model.isInLesson && model.selection.picture == .rows)
+        #expect(model.state.isInLesson && model.selection.picture == .rows)
         model.leaveLesson()
         #expect(model.selection.picture == .ring)
     }
@@ -81,7 +84,7 @@ struct PictureChoiceTests {
         var model: Model = modelWithLeader()
         model.offer(
             tour: Tour(try Session(script: try #require(ScenarioLibrary.named("tour")).text)))
-        model.preferPicture(option: nil, setting: .ring)
+        model.state.preferPicture(option: nil, setting: .ring)
         model.startTour()
         var pictures: [PictureKind] = []
         for _ in 0..<7 {
@@ -101,7 +104,7 @@ struct PictureChoiceTests {
         model.selection.picture = .ring
         press(":say Ring\n", on: &model)
         let crash = try #require(
-            model.pastEntries().first { model.text(of: $0).hasPrefix("crash") })
+            model.state.pastEntries().first { model.state.text(of: $0).hasPrefix("crash") })
         model.select(crash)
         model.change(crash, to: nil)
         while model.isSearching { model.advanceSearch() }
@@ -138,7 +141,7 @@ struct PictureChoiceTests {
         #expect(pictures(after: forward(1), on: &model) == [.ring])
         model.handle(.pageDown)
         #expect(model.playback.isPlaying && model.selection.picture == .ring)
-        model.preferPicture(option: .ring, setting: nil)
+        model.state.preferPicture(option: .ring, setting: nil)
         #expect(pictures(after: forward(2), on: &model) == [.ring, .rows])
         model.leavePage()
         #expect(model.selection.picture == .ring)

@@ -4,12 +4,15 @@ import TerminalUI
 import TestSupport
 import Testing
 
+@testable import Controls
+@testable import Panes
+@testable import UIState
 @testable import Visualizer
 
 @Suite("Presenting a walkthrough")
 struct PresentationTests {
 
-    private func said(_ model: Model) -> [String] { model.captions.map(\.text) }
+    private func said(_ model: Model) -> [String] { model.state.captions.map(\.text) }
 
     @Test("page down plays to the next wait, and a second press skips there")
     func stops() throws {
@@ -57,10 +60,10 @@ struct PresentationTests {
         model.handle(.pageDown)
         model.handle(.pageDown)
         #expect(said(model) == ["A new leader."])
-        #expect(model.selectedNode == model.world.leader)
+        #expect(model.state.selectedNode == model.world.leader)
         model.handle(.pageUp)
         #expect(said(model) == ["Who wins?", "Power fails."])
-        #expect(model.selectedNode == nil)
+        #expect(model.state.selectedNode == nil)
     }
 
     @Test("when space is short, the newest sentence and the answer stay visible")
@@ -132,7 +135,7 @@ struct PresentationTests {
         press("dd", on: &model)
         for _ in 0..<200 where model.lessonState.presentation?.stop == 0 { press("s", on: &model) }
         let stop = model.lessonState.presentation?.stop ?? 0
-        #expect(stop >= 1 && model.isOnScript)
+        #expect(stop >= 1 && model.state.isOnScript)
         model.handle(.pageDown)
         model.handle(.pageDown)
         let next = model.lessonState.presentation?.stop ?? 0
@@ -166,7 +169,7 @@ struct PresentationTests {
             var model = try modelPresenting(size: size)
             var rows: Set<Int> = []
             for _ in 0..<12 {
-                rows.insert(try #require(model.layout?.rect(of: .nodes)).y)
+                rows.insert(try #require(model.state.layout?.rect(of: .nodes)).y)
                 model.handle(.pageDown)
             }
             #expect(rows.count == 1)
@@ -177,13 +180,13 @@ struct PresentationTests {
     func steppingBy() throws {
         var model = try modelPresenting(presents: false)
         #expect(said(model) == ["The end."])
-        #expect(model.captions.map(\.kind) == [.narration])
+        #expect(model.state.captions.map(\.kind) == [.narration])
         press("[", on: &model)
         #expect(said(model) == ["It is committed.", "Power fails.", "Who wins?"])
-        #expect(model.captions.last?.kind == .question)
+        #expect(model.state.captions.last?.kind == .question)
         press("s", on: &model)
-        #expect(model.captions.last?.text == "Who wins? → the longer log")
-        #expect(model.captions.allSatisfy { $0.kind == .aside })
+        #expect(model.state.captions.last?.text == "Who wins? → the longer log")
+        #expect(model.state.captions.allSatisfy { $0.kind == .aside })
         press("gg", on: &model)
         #expect(said(model).isEmpty)
     }
@@ -206,7 +209,7 @@ struct PresentationTests {
         press("1i", on: &model)
         #expect(model.input.notice?.text == "isolate: isolate is not allowed in this exercise")
         press("|", on: &model)
-        #expect(model.input.prompt == nil && model.input.notice?.isError == true)
+        #expect(model.modes.prompt == nil && model.input.notice?.isError == true)
         press(":isolate n1\n", on: &model)
         #expect(model.input.notice?.text == "isolate is not allowed in this exercise")
         press("xss", on: &model)
@@ -241,11 +244,11 @@ struct PresentationTests {
         press(keys + ":crash n1\n", on: &model)
         #expect(model.input.notice?.text.contains("doesn't count, because " + reason) == true)
         #expect(screen(of: model).text.contains("rejected: n1.alive == no, " + reason))
-        #expect(!model.hasSolvedExercise)
+        #expect(!model.state.hasSolvedExercise)
         model.runner.history?.go(toMove: start)
         model.synchronize()
         press(":crash n1\n", on: &model)
-        #expect(model.hasSolvedExercise)
+        #expect(model.state.hasSolvedExercise)
     }
 
     @Test("a goal reached after its deadline does not count")
@@ -289,8 +292,8 @@ struct PresentationTests {
         for _ in 0..<12 {
             #expect(screen(of: model).text.contains("paper rules"))
             press("s", on: &model)
-            #expect(model.captions.first?.kind != .title)
-            let captions: Rect = try #require(model.layout).captions
+            #expect(model.state.captions.first?.kind != .title)
+            let captions: Rect = try #require(model.state.layout).captions
             #expect(screen(of: model).text(in: captions).prefix(10).contains { $0.isLetter })
         }
     }
@@ -343,16 +346,16 @@ struct PresentationTests {
     @Test("space gives each caption its reading time, and stops at the question")
     func autoplay() throws {
         var model: Model = try modelPresenting(lesson: "split-vote")
-        var shown: [CaptionView.Piece: Int] = [:]
+        var shown: [CaptionPiece: Int] = [:]
         press(" ", on: &model)
         for _ in 0..<2_000 where model.playback.isPlaying {
             if model.lessonState.presentation?.isAtStop == true {
-                shown[model.captions[0], default: 0] += 100_000
+                shown[model.state.captions[0], default: 0] += 100_000
             }
             model.elapse(microseconds: 100_000)
         }
         #expect(
-            model.captions.first?.kind == .question
+            model.state.captions.first?.kind == .question
                 && model.lessonState.presentation?.isAnswered == false)
         #expect(
             shown.count == model.lessonState.presentation?.stop
@@ -362,12 +365,12 @@ struct PresentationTests {
     @Test("a comparison keeps its page's caption, and the remote leaves it")
     func remote() throws {
         var model: Model = try modelPresenting(lesson: "prevote-side-by-side")
-        for _ in 0..<40 where model.input.overlay == nil { model.handle(.right) }
+        for _ in 0..<40 where model.modes.overlay == nil { model.handle(.right) }
         #expect(
-            model.input.overlay != nil
-                && screen(of: model).text.contains(model.captions[0].text.prefix(30)))
+            model.modes.overlay != nil
+                && screen(of: model).text.contains(model.state.captions[0].text.prefix(30)))
         let page: Int = try #require(model.lessonState.presentation?.stop)
         model.handle(.pageUp)
-        #expect(model.input.overlay == nil && model.lessonState.presentation?.stop == page - 1)
+        #expect(model.modes.overlay == nil && model.lessonState.presentation?.stop == page - 1)
     }
 }

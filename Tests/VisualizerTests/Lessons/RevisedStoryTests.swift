@@ -5,6 +5,9 @@ import TerminalUI
 import TestSupport
 import Testing
 
+@testable import Controls
+@testable import Panes
+@testable import UIState
 @testable import Visualizer
 
 @Suite("A revision tells the same story")
@@ -22,7 +25,8 @@ struct RevisedStoryTests {
     }
 
     private func insert(_ action: String, after caption: String, in model: inout Model) throws {
-        model.select(try #require(model.pastEntries().first { model.text(of: $0) == caption }))
+        model.select(
+            try #require(model.state.pastEntries().first { model.state.text(of: $0) == caption }))
         model.change(nil, to: action)
         while model.isSearching { model.advanceSearch() }
     }
@@ -133,7 +137,8 @@ struct RevisedStoryTests {
             run until transfers == 1
             """, nodes: 3, seed: 7, isRecorded: true)
         press(":say Both chunks are on their way\n:say n1 is back\n", on: &model)
-        let propose = try #require(model.pastEntries().first { model.text(of: $0).contains("put") })
+        let propose = try #require(
+            model.state.pastEntries().first { model.state.text(of: $0).contains("put") })
         model.change(propose, to: "propose leader put a @3KiB")
         while model.isSearching { model.advanceSearch() }
         #expect(unchecked(model) == ["Both chunks are on their way"])
@@ -160,7 +165,7 @@ struct RevisedStoryTests {
     func valueLikeNode() throws {
         var model: Model = modelAfter("cluster nodes=3 names=S1..S3\nrun until leader")
         press(":propose S1 put S2 n3\n:run 50ms\n=;", on: &model)
-        #expect(model.input.prompt?.field.text == "propose S1 put S2 n3")
+        #expect(model.modes.prompt?.field.text == "propose S1 put S2 n3")
         press("\n", on: &model)
         while model.isSearching { model.advanceSearch() }
         #expect(model.history.journal.map { "\($0.input)" } == ["propose n1 put S2 n3"])

@@ -5,6 +5,9 @@ import TerminalUI
 import TestSupport
 import Testing
 
+@testable import Controls
+@testable import Panes
+@testable import UIState
 @testable import Visualizer
 
 /// A revised walkthrough is checked as a reader would see it: by parsing the recording again.
@@ -23,14 +26,15 @@ struct RevisionTests {
 
     /// Steps until the headline has some words, and adds them as a caption.
     private mutating func caption(at words: String) {
-        for _ in 0..<30 where !model.headline(model.l10n).text.contains(words) {
+        for _ in 0..<30 where !model.state.headline(model.l10n).text.contains(words) {
             press("s", on: &model)
         }
         type("say \(words)")
     }
 
     private mutating func edit(_ line: String, inserting action: String? = nil) throws {
-        let entry = try #require(model.pastEntries().first { model.text(of: $0).hasPrefix(line) })
+        let entry = try #require(
+            model.state.pastEntries().first { model.state.text(of: $0).hasPrefix(line) })
         model.select(entry)
         model.change(action == nil ? entry : nil, to: action)
         while model.isSearching { model.advanceSearch() }
@@ -121,7 +125,7 @@ struct RevisionTests {
         type("crash n2", "run 20ms", "restart n2")
         try edit("Idle", inserting: "set latency=30ms")
         type("compare")
-        #expect(model.input.overlay?.unwrapped(as: ComparisonOverlay.self)?.sides.notes == [])
+        #expect(model.modes.overlay?.unwrapped(as: ComparisonOverlay.self)?.sides.notes == [])
         let reader: Model = try lastPage().reader
         #expect(reader.headline(reader.l10n).text == "n2 commits entry 2")
         let times: [VirtualTime] = reader.history.journal.suffix(2).map(\.time)
@@ -143,14 +147,14 @@ struct RevisionTests {
         type("run 10ms", "propose leader put x 1")
         caption(at: "commits entry 2")
         try edit("Idle", inserting: "propose leader put y 2")
-        #expect(model.input.overlay == nil)
+        #expect(model.modes.overlay == nil)
         #expect(model.input.notice?.text.hasPrefix("1 caption is unchecked") == true)
         let walkthrough: Walkthrough = try recording()
         let presenter = Model(walkthrough: walkthrough, startsPresentation: true)
         #expect(!screen(of: presenter).text.contains("what-if"))
         model = Model(walkthrough: walkthrough)
         try edit("propose leader put y")
-        #expect(model.input.overlay?.unwrapped(as: ComparisonOverlay.self) != nil)
+        #expect(model.modes.overlay?.unwrapped(as: ComparisonOverlay.self) != nil)
     }
 
     @Test("moving a caption under another heading says so")

@@ -3,6 +3,9 @@ import TerminalUI
 import TestSupport
 import Testing
 
+@testable import Controls
+@testable import Panes
+@testable import UIState
 @testable import Visualizer
 
 @Suite("Demonstrating a split vote")
@@ -13,7 +16,7 @@ struct SplitVoteTests {
     }
 
     private func newest(_ model: Model) -> String {
-        model.explainedRow.map { model.headline(of: $0) } ?? ""
+        model.state.explainedRow.map { model.state.headline(of: $0) } ?? ""
     }
 
     private func why(_ model: Model) -> String {
@@ -49,13 +52,13 @@ struct SplitVoteTests {
         for line in ["run until leader", "crash leader", "timers align", "run 300ms"] {
             model.setUp(line)
         }
-        let lost = model.story.rows.filter {
+        let lost = model.state.story.rows.filter {
             if case .termLost = model.history.events[$0.headline].kind { return true }
             return false
         }
         #expect(
-            lost.map { model.headline(of: $0) }.allSatisfy { $0.contains("nobody can win") })
-        #expect(lost.count <= Set(lost.map { model.headline(of: $0) }).count)
+            lost.map { model.state.headline(of: $0) }.allSatisfy { $0.contains("nobody can win") })
+        #expect(lost.count <= Set(lost.map { model.state.headline(of: $0) }).count)
         #expect(!lost.isEmpty)
     }
 
@@ -107,9 +110,9 @@ struct SplitVoteTests {
         model.perform("heal")
         model.perform("restart n4")
         #expect(model.world.expectedWinners.isEmpty)
-        model.selectedNode = NodeID(1)
+        model.state.selectedNode = NodeID(1)
         press("W", on: &model)
-        guard let page = model.input.page else { return #expect(Bool(false)) }
+        guard let page = model.modes.page else { return #expect(Bool(false)) }
         let text = page.lines.joined(separator: "\n")
         #expect(text.contains("could get at most 2"))
         #expect(text.contains("n3 never got the request: m2 was lost"))

@@ -5,6 +5,9 @@ import TerminalUI
 import TestSupport
 import Testing
 
+@testable import Controls
+@testable import Panes
+@testable import UIState
 @testable import Visualizer
 
 @Suite("The tour")
@@ -20,7 +23,7 @@ struct TourTests {
     private func model(_ size: Size = Size(width: 80, height: 24)) throws -> Model {
         var model = Model(setup: ClusterSetup(options: .ofNewSession))
         model.runner.beginRecord()
-        model.pin(.rows)
+        model.state.pin(.rows)
         model.offer(
             tour: Tour(try Session(script: try #require(ScenarioLibrary.named("tour")).text)))
         model.handle(.resize(size))
@@ -56,12 +59,13 @@ struct TourTests {
     func pagesFit(width: Int, height: Int) throws {
         var model: Model = try model(Size(width: width, height: height))
         for index in 0...Self.pages.count {
-            #expect(model.lessonState.tour?.stepIndex == index && model.captions.count > 1)
+            #expect(model.lessonState.tour?.stepIndex == index && model.state.captions.count > 1)
             #expect(!screen(of: model).text.contains("matchIndex"))
-            let shown = screen(of: model).text(in: try #require(model.layout).captions).split(
+            let shown = screen(of: model).text(in: try #require(model.state.layout).captions).split(
                 whereSeparator: \.isWhitespace)
             #expect(
-                Set(model.captions.flatMap { $0.text.split(separator: " ") }).subtracting(shown)
+                Set(model.state.captions.flatMap { $0.text.split(separator: " ") }).subtracting(
+                    shown)
                     == [])
             if index.isMultiple(of: 2) {
                 model.handle(.right)
@@ -78,15 +82,15 @@ struct TourTests {
     func straying(keys: String) throws {
         var model: Model = try model()
         press(":tour skip\n:tour skip\n", on: &model)
-        let captions: [CaptionView.Piece] = model.captions
+        let captions: [CaptionPiece] = model.state.captions
         press(keys, on: &model)
-        model.clearNotice()
+        model.state.clearNotice()
         let text: String = screen(of: model).text
         #expect(text.contains("Press [pgdn] to return to page 3") && text.contains("s step"))
         #expect(text.contains("paused") && !text.contains("page 3 of 14"))
         #expect(text.contains("My own words") == keys.hasPrefix(":say"))
         model.handle(.pageDown)
-        #expect(model.captions == captions)
+        #expect(model.state.captions == captions)
         press("i", on: &model)
         #expect(model.lessonState.tour?.stepIndex == 3)
     }
@@ -104,25 +108,25 @@ struct TourTests {
         for _ in 0..<70 {
             let tour: Tour = try #require(model.lessonState.tour)
             guard !tour.isAtEnd else { return }
-            if model.tourProgress == .strayed, random.next(below: 2) == 0 {
+            if model.state.tourProgress == .strayed, random.next(below: 2) == 0 {
                 model.handle(.pageDown)
-                #expect(model.tourTitle != nil)
+                #expect(model.state.tourTitle != nil)
             }
             let asked: String =
-                model.tourProgress == .waiting ? " " : Self.pages[tour.stepIndex].keys
+                model.state.tourProgress == .waiting ? " " : Self.pages[tour.stepIndex].keys
             for key in random.next(below: 2) == 0 ? asked : others[random.next(below: others.count)]
             {
                 press(String(key), on: &model)
                 #expect(
-                    model.tourTitle.map { isTrue($0, in: model.world) } != false,
+                    model.state.tourTitle.map { isTrue($0, in: model.world) } != false,
                     "\(screen(of: model).text)")
             }
             model.close(.prompt)
             model.close(.overlay)
             play(&model, seconds: random.next(in: 1...20))
-            model.pause()
+            model.state.pause()
             #expect(
-                model.tourTitle.map { isTrue($0, in: model.world) } != false,
+                model.state.tourTitle.map { isTrue($0, in: model.world) } != false,
                 "\(screen(of: model).text)")
         }
         #expect(model.lessonState.tour?.stepIndex ?? 0 > 5)
@@ -207,7 +211,7 @@ struct TourTests {
     @Test("the answer of w is on the page that tells of it, also after skipping")
     func why() throws {
         var model: Model = try model()
-        while model.tourTitle != "Every event has a reason" { model.handle(.pageDown) }
+        while model.state.tourTitle != "Every event has a reason" { model.handle(.pageDown) }
         #expect(model.selection.focus == .why)
         model.handle(.resize(Size(width: 120, height: 36)))
         #expect(!screen(of: model).text.contains(/etcd|\bm\d+/))
@@ -217,7 +221,7 @@ struct TourTests {
     func note() throws {
         var model: Model = try model()
         press("⇟p\n.", on: &model)
-        let top: String = screen(of: model).text(in: try #require(model.layout).captions)
+        let top: String = screen(of: model).text(in: try #require(model.state.layout).captions)
         #expect(top.contains("n1 has sent x=1") && top.contains("AppendEntries carries the entry"))
         #expect(top.contains("it is alive.") && top.contains("Press [.]"), "\(top)")
     }
@@ -259,16 +263,16 @@ struct TourTests {
         for layer in [ModeLayer.prompt, .overlay, .chord] { model.close(layer) }
         while model.isSearching { model.advanceSearch() }
         model.close(.overlay)
-        model.pause()
+        model.state.pause()
         guard let tour = model.lessonState.tour else {
             return #expect(page == Self.pages.count - 1, "only the last page ends the tour")
         }
-        let top: String = screen(of: model).text(in: try #require(model.layout).captions)
+        let top: String = screen(of: model).text(in: try #require(model.state.layout).captions)
         #expect(top.contains(/[Pp]ress.*\[.+\]/), "\(top)")
         #expect(!tour.isLeft || top.contains("[pgdn] to return"), "\(top)")
         guard !tour.isAtEnd else { return }
         model.handle(.pageDown)
         #expect(model.lessonState.tour?.stepIndex == tour.stepIndex + (tour.isLeft ? 0 : 1))
-        #expect(model.tourProgress != .strayed)
+        #expect(model.state.tourProgress != .strayed)
     }
 }

@@ -5,8 +5,11 @@ import TerminalUI
 import TestSupport
 import Testing
 
+@testable import Controls
 @testable import NodeRing
+@testable import Panes
 @testable import PictureParts
+@testable import UIState
 @testable import Visualizer
 
 /// One moment of a story in the ring, compared with its scene.
@@ -177,7 +180,7 @@ struct RingPropertyTests {
         var model: Model = original
         model.size = size
         model.selection.picture = .ring
-        if turn % 4 == 1 { model.selectedNode = NodeID(1 + turn % model.world.nodes.count) }
+        if turn % 4 == 1 { model.state.selectedNode = NodeID(1 + turn % model.world.nodes.count) }
         let flights: [Int] = model.world.network.numbersInFlight
         if turn % 3 == 1, size.width == 200, !flights.isEmpty {
             model.selection.focus = .messages
@@ -221,7 +224,7 @@ struct RingPropertyTests {
         for width in stride(from: least.width, through: 220, by: 13) {
             for height in stride(from: least.height, through: 60, by: 3) {
                 model.size = Size(width: width, height: height)
-                let plan: RingPlan = try #require(model.layout?.ring, "\(model.size)")
+                let plan: RingPlan = try #require(model.state.layout?.ring, "\(model.size)")
                 let slots = CaptionSlot.all(Seating(nodes: nodes, in: plan.ring), Walls())
                 #expect(slots.allSatisfy { $0 != nil }, "\(model.size)")
             }

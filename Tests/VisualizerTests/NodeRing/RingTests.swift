@@ -5,7 +5,10 @@ import TerminalUI
 import TestSupport
 import Testing
 
+@testable import Controls
 @testable import NodeRing
+@testable import Panes
+@testable import UIState
 @testable import Visualizer
 
 @Suite("The ring on the screen")
@@ -18,7 +21,7 @@ struct RingTests {
         var model: Model = modelAfter(
             "cluster nodes=\(nodes) seed=1\n\(script)", size: size, layout: .rows, isRecorded: true)
         model.preferences.hasTints = true
-        model.clearNotice()
+        model.state.clearNotice()
         return model
     }
 
@@ -35,13 +38,13 @@ struct RingTests {
     @Test("Z switches the picture, and keeps the moment and the selection", arguments: ["", " "])
     func switching(start: String) throws {
         var model: Model = rows()
-        model.selectedNode = NodeID(3)
+        model.state.selectedNode = NodeID(3)
         press(start, on: &model)
         let (place, before) = (model.history.place, screen(of: model).text)
         #expect(before.contains("Z ring"))
         press("Z", on: &model)
-        #expect(model.layout?.ring != nil && screen(of: model).text.contains("Z rows"))
-        #expect(model.history.place == place && model.selectedNode == NodeID(3))
+        #expect(model.state.layout?.ring != nil && screen(of: model).text.contains("Z rows"))
+        #expect(model.history.place == place && model.state.selectedNode == NodeID(3))
         #expect(model.playback.isPlaying == !start.isEmpty)
         press("Z", on: &model)
         #expect(screen(of: model).text == before)
@@ -105,7 +108,7 @@ struct RingTests {
         for (var model, reason) in cases {
             #expect(!screen(of: model).text.contains("Z ring"))
             press("Z", on: &model)
-            #expect(model.layout?.ring == nil && screen(of: model).text.contains(reason))
+            #expect(model.state.layout?.ring == nil && screen(of: model).text.contains(reason))
         }
     }
 
@@ -134,9 +137,9 @@ struct RingTests {
     func resizing() {
         var model: Model = ring()
         model.size = Size(width: 70, height: 20)
-        #expect(model.layout?.ring == nil)
+        #expect(model.state.layout?.ring == nil)
         model.size = Self.small
-        #expect(model.layout?.ring != nil)
+        #expect(model.state.layout?.ring != nil)
     }
 
     @Test("a pane beside the ring moves no disc and no log")
@@ -144,7 +147,7 @@ struct RingTests {
         var model: Model = ring()
         let (before, logs) = (try seats(in: model), try model.ring.logs.area)
         press("w", on: &model)
-        #expect(model.layout?.rect(of: .why) != nil)
+        #expect(model.state.layout?.rect(of: .why) != nil)
         #expect(try seats(in: model) == before && model.ring.logs.area == logs)
     }
 
@@ -152,9 +155,9 @@ struct RingTests {
     func paneInstead(key: String) {
         var model: Model = ring(size: Self.small)
         press(key, on: &model)
-        #expect(model.layout?.ring == nil)
+        #expect(model.state.layout?.ring == nil)
         press("⎋", on: &model)
-        #expect(model.layout?.ring != nil)
+        #expect(model.state.layout?.ring != nil)
     }
 
     @Test("no crash, election, one-way cut or partition between neighbors changes a seat")
@@ -170,7 +173,7 @@ struct RingTests {
         var model: Model = ring(Self.write + "\npartition n2 n5")
         let top: Point = try #require(homes[0])
         model.handle(.mouse(MouseEvent(.click, at: top)))
-        #expect(model.selectedNode == NodeID(2))
+        #expect(model.state.selectedNode == NodeID(2))
         #expect(try model.ring.cursor == top)
     }
 
@@ -218,7 +221,7 @@ struct RingTests {
             RootView(model).target(at: pill.area.origin)
                 == .cluster(.message(pill.pill.packet.number)))
         model.handle(.mouse(MouseEvent(.click, at: try #require(model.ring.point(of: NodeID(4))))))
-        #expect(model.selectedNode == NodeID(4))
+        #expect(model.state.selectedNode == NodeID(4))
     }
 
     @Test("a one-way cut is marked at the node that can't send")

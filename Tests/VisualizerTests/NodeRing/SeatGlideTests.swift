@@ -3,7 +3,10 @@ import TerminalUI
 import TestSupport
 import Testing
 
+@testable import Controls
 @testable import NodeRing
+@testable import Panes
+@testable import UIState
 @testable import Visualizer
 
 @Suite("Discs that glide to their seats")
@@ -36,7 +39,7 @@ struct SeatGlideTests {
     private func frames(after line: String, in app: inout App<InMemoryTerminal>) -> Int {
         let before: Int = app.terminal.frames
         app.model.perform(line)
-        app.model.clearNotice()
+        app.model.state.clearNotice()
         app.turn()
         return app.terminal.frames - before
     }
@@ -77,10 +80,10 @@ struct SeatGlideTests {
         [size, Size(width: 120, height: 36)])
     func passing(side: String, size: Size) throws {
         var model: Model = ring("partition \(side)\nrun 3ms", size: size)
-        model.glide = model.glide(from: [NodeSet(first: 5)])
+        model.state.glide = model.state.glide(from: [NodeSet(first: 5)])
         var places: Set<[Int]> = []
         for elapsed in stride(from: 0, to: SeatGlide.duration, by: 50_000) {
-            model.glide?.elapsed = elapsed
+            model.state.glide?.elapsed = elapsed
             let view: NodeRingView = try model.ring
             #expect(view.walls.segments.isEmpty)
             #expect(view.pills.isEmpty)

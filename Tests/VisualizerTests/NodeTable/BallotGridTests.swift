@@ -4,7 +4,10 @@ import TerminalUI
 import TestSupport
 import Testing
 
+@testable import Controls
 @testable import NodeTable
+@testable import Panes
+@testable import UIState
 @testable import Visualizer
 
 @Suite("The ballot grid")
@@ -16,8 +19,8 @@ struct BallotGridTests {
     private func model(_ script: String, width: Int = 120, height: Int = 40) -> Model {
         var model = modelAfter(
             script.replacing(";", with: "\n"), size: Size(width: width, height: height))
-        model.pause()
-        model.pin(.rows)
+        model.state.pause()
+        model.state.pin(.rows)
         return model
     }
 
@@ -84,9 +87,10 @@ struct BallotGridTests {
         #expect(screen(of: model).text.contains(/RequestVote.*n1.*n3, and its reply m\d+/))
         press("⎋w", on: &model)
         #expect(
-            model.explainedRow.map(model.headline)?.contains("n3 refuses to vote for n1") == true)
+            model.state.explainedRow.map(model.state.headline)?.contains(
+                "n3 refuses to vote for n1") == true)
         press("⎋", on: &model)
-        #expect(model.history.isAtTip && model.selectedCampaign?.candidate == NodeID(1))
+        #expect(model.history.isAtTip && model.state.selectedCampaign?.candidate == NodeID(1))
         #expect(LinearNodePresenter(model).nodes().last?.contains("n2, no: voted n1") == true)
     }
 
@@ -96,7 +100,7 @@ struct BallotGridTests {
         var model = model("cluster nodes=63;" + campaigns + "run 3ms", width: 80, height: 24)
         #expect(try !model.table.campaigns.contains { $0.candidate == NodeID(12) })
         #expect(try model.note(of: 12).hasPrefix("1/63"))
-        model.selectedNode = NodeID(12)
+        model.state.selectedNode = NodeID(12)
         #expect(try model.ballot(of: 12, for: 12) == "1/63")
     }
 

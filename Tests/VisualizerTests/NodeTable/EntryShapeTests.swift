@@ -4,10 +4,13 @@ import RaftSim
 import TestSupport
 import Testing
 
+@testable import Controls
 @testable import NodeTable
+@testable import Panes
 @testable import PictureParts
 @testable import Scenes
 @testable import TerminalUI
+@testable import UIState
 @testable import Visualizer
 
 @Suite("An entry's shape says what its node knows")

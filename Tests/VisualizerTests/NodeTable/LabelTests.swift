@@ -5,9 +5,12 @@ import TerminalUI
 import TestSupport
 import Testing
 
+@testable import Controls
 @testable import NodeRing
 @testable import NodeTable
+@testable import Panes
 @testable import PictureParts
+@testable import UIState
 @testable import Visualizer
 
 @Suite("A label has one reading, and is true")
@@ -17,12 +20,12 @@ struct LabelTests {
             script.replacing("; ", with: "\n"), size: Size(width: width, height: height),
             layout: .rows)
         model.preferences.hasTints = true
-        model.clearNotice()
+        model.state.clearNotice()
         return model
     }
 
     private func status(of model: Model) throws -> String {
-        screen(of: model).text(in: try #require(model.layout).status)
+        screen(of: model).text(in: try #require(model.state.layout).status)
     }
 
     @Test("a refusal of an old term names the term, and not the log")
@@ -31,7 +34,7 @@ struct LabelTests {
             "cluster nodes=3 rules=paper latency=5ms election=1000; campaign n1; run 60ms; "
                 + "isolate n1; campaign n2; run 60ms; heal; propose n1 put x 1", width: 120,
             height: 36)
-        model.selectedNode = NodeID(1)
+        model.state.selectedNode = NodeID(1)
         var seen = ""
         for _ in 0..<14 {
             model.setUp("run 1ms")

@@ -4,8 +4,11 @@ import TerminalUI
 import TestSupport
 import Testing
 
+@testable import Controls
 @testable import NodeTable
+@testable import Panes
 @testable import PictureParts
+@testable import UIState
 @testable import Visualizer
 
 @Suite("The log grid")
@@ -45,12 +48,12 @@ struct LogGridTests {
         for _ in 0..<60 {
             script.append(command(&random, nodes: nodes))
             model.perform(script[script.count - 1])
-            model.clearNotice()
+            model.state.clearNotice()
             let isSmall = random.next(below: 2) == 0
             model.size = Size(
                 width: random.next(in: isSmall ? 40...100 : 60...250),
                 height: random.next(in: isSmall ? 12...30 : 16...70))
-            model.pin(Arrangement.allCases[random.next(below: Arrangement.allCases.count)])
+            model.state.pin(Arrangement.allCases[random.next(below: Arrangement.allCases.count)])
             model.selection.picture = random.next(below: 2) == 0 ? .ring : .rows
             model.glyphs = random.next(below: 5) == 0 ? .ascii : .unicode
             model.preferences.hasTints = random.next(below: 4) > 0
@@ -116,7 +119,7 @@ struct LogGridTests {
         var moves = 0
         for _ in 0..<60 {
             model.perform("run 25ms")
-            model.clearNotice()
+            model.state.clearNotice()
             let axis: LogAxis = try #require(GridReader(model)).axis
             let hasMoved: Bool = before.columns.contains { old in
                 let index: LogIndex = old.indices.lowerBound
@@ -231,7 +234,8 @@ struct LogGridTests {
         for index in [1, 2, 50, model.world.longestLog] {
             model.selection.logCursor = index
             let point = try #require(RootView(model).cursor(in: Rect(model.size)))
-            #expect(RootView(model).target(at: point) == .cluster(.entry(model.target, index)))
+            #expect(
+                RootView(model).target(at: point) == .cluster(.entry(model.state.target, index)))
             #expect(screen(of: model)[point.x, point.y].style != .cursor)
         }
     }

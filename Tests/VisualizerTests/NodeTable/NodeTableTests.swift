@@ -3,8 +3,11 @@ import TerminalUI
 import TestSupport
 import Testing
 
+@testable import Controls
 @testable import NodeTable
+@testable import Panes
 @testable import PictureParts
+@testable import UIState
 @testable import Visualizer
 
 /// The node table is accurate at every size, and its layout is stable.
@@ -12,7 +15,7 @@ import Testing
 struct NodeTableTests {
     private func rows(_ session: String, _ width: Int = 80, _ height: Int = 24) -> Model {
         var model = modelAfter(session, size: Size(width: width, height: height))
-        model.pin(.rows)
+        model.state.pin(.rows)
         return model
     }
 
@@ -93,7 +96,7 @@ struct NodeTableTests {
     func names(words: (String, [String]), size: (Int, Int)) throws {
         var model = rows(
             "cluster nodes=3 latency=10ms words=\(words.0)\ncampaign n1\nrun 8ms", size.0, size.1)
-        let table = try #require(model.layout?.table)
+        let table = try #require(model.state.layout?.table)
         #expect(screen(of: model).text(in: table).contains(words.1[0]))
         for line in ["run until leader", "run 8ms"] { model.setUp(line) }
         #expect(screen(of: model).text(in: table).contains(words.1[1]))
@@ -223,7 +226,7 @@ struct NodeTableTests {
             "cluster nodes=40 seed=3\ncampaign n33\nrun until leader == n33", 80, height)
         #expect(lines(model).contains { $0.contains("n33 LEADER") })
         #expect(lines(model).contains { $0.contains(" more") })
-        model.selectedNode = NodeID(20)
+        model.state.selectedNode = NodeID(20)
         #expect(lines(model).contains { $0.contains("n20 ") })
         #expect(lines(model).contains { $0.contains("n33 LEADER") })
     }
@@ -241,7 +244,7 @@ struct NodeTableTests {
                 for key in 0..<3 { model.perform("propose leader put k\(key) 1") }
                 model.perform("run 30ms")
                 let table = try model.table
-                places.insert(try #require(model.layout).slots)
+                places.insert(try #require(model.state.layout).slots)
                 notes.append(table.right.note.lowerBound)
                 starts.append(try #require(table.axis).start)
             }

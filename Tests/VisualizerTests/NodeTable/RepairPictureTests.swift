@@ -4,8 +4,11 @@ import TerminalUI
 import TestSupport
 import Testing
 
+@testable import Controls
 @testable import NodeTable
+@testable import Panes
 @testable import PictureParts
+@testable import UIState
 @testable import Visualizer
 
 @Suite("The picture of a log repair")
@@ -83,7 +86,7 @@ struct RepairPictureTests {
         var user = try repair(rules, conflicts: conflicts)
         var answers: Set<Bool> = []
         for model in user.stops(reading: { $0.model }) {
-            let table = try #require(model.layout.flatMap { NodeTableView(model, $0) })
+            let table = try #require(model.state.layout.flatMap { NodeTableView(model, $0) })
             guard let check = table.scene[n1].check else { continue }
             let column: LogAxis.Column? = table.axis?.column(of: check.probed.index)
             let band: Band = try #require(table.layout.band(of: n1))

@@ -4,8 +4,11 @@ import TerminalUI
 import TestSupport
 import Testing
 
+@testable import Controls
 @testable import Debugger
+@testable import Panes
 @testable import SideViews
+@testable import UIState
 @testable import Visualizer
 
 @Suite("The picture of a request")
@@ -26,10 +29,10 @@ struct RequestPictureTests {
     @Test("each stage of a write is a step with its own headline")
     func steps() {
         var model: Model = model("propose n3 put x 1")
-        #expect(model.headline.text == "n3 appends x=1 to its log as entry 2")
+        #expect(model.state.headline.text == "n3 appends x=1 to its log as entry 2")
         for stage in stages {
             press("s", on: &model)
-            #expect(model.headline.text == stage)
+            #expect(model.state.headline.text == stage)
         }
     }
 
@@ -84,8 +87,10 @@ struct RequestPictureTests {
     @Test("a request without a reply has no reply in its chart")
     func unknownOutcome() throws {
         let model: Model = model("propose n3 put x 1; run 3ms; crash n3")
-        let chart = RequestChart(try #require(model.followedRequest), in: model.world, model.l10n)
-            .chart
+        let chart = RequestChart(
+            try #require(model.state.followedRequest), in: model.world, model.l10n
+        )
+        .chart
         #expect(
             chart.stages.map(\.progress) == [
                 .passed, .passed, .passed, .blocked, .ahead, .skipped,

@@ -3,8 +3,11 @@ import Scenes
 import TerminalUI
 import Testing
 
+@testable import Controls
 @testable import NodeTable
+@testable import Panes
 @testable import PictureParts
+@testable import UIState
 @testable import Visualizer
 
 @Suite("The rows stay the debugger")

@@ -4,10 +4,13 @@ import TerminalUI
 import TestSupport
 import Testing
 
+@testable import Controls
 @testable import NodeTable
+@testable import Panes
 @testable import PictureParts
 @testable import Scenes
 @testable import SideViews
+@testable import UIState
 @testable import Visualizer
 
 @Suite("The picture of a compaction and a snapshot")
@@ -28,7 +31,7 @@ struct SnapshotPictureTests {
         var model: Model = longLog(options)
         let start = "run until n3.truncated > 20; run 140ms; restart n5; "
         for line in (start + commands).split(separator: "; ") { model.setUp(String(line)) }
-        model.clearNotice()
+        model.state.clearNotice()
         return model
     }
 
@@ -41,7 +44,7 @@ struct SnapshotPictureTests {
         var headlines: [String] = []
         for _ in 0..<11 {
             press("s", on: &model)
-            headlines.append(model.headline.text)
+            headlines.append(model.state.headline.text)
             #expect(try model.table.axis?.columns == axis)
         }
         #expect(
@@ -70,11 +73,12 @@ struct SnapshotPictureTests {
         var model: Model = Self.longLog()
         model.perform("run 60ms")
         press("s", on: &model)
-        #expect(model.headline.more == "its log had 43 applied entries, and gc-limit is 32")
+        #expect(model.state.headline.more == "its log had 43 applied entries, and gc-limit is 32")
         press("ss", on: &model)
         #expect(try model.band(of: 3).contains("on disk"))
         press("s", on: &model)
-        #expect(model.headline.text == "n3 deletes the entries through index 42 from its disk")
+        #expect(
+            model.state.headline.text == "n3 deletes the entries through index 42 from its disk")
         #expect(try !model.band(of: 3).contains("on disk"))
         #expect(try model.note(of: 5).contains(/needs (a )?snapshot/))
     }
@@ -126,7 +130,8 @@ struct SnapshotPictureTests {
         var model: Model = Self.restarted(
             Self.midway + "crash n3; run until leader; run until transfers == 1; run 8ms")
         #expect(
-            model.headline.more == "the transfer started over, because n3 crashed while sending")
+            model.state.headline.more
+                == "the transfer started over, because n3 crashed while sending")
         #expect(try model.band(of: 5).contains(/snapshot 1–\d+/))
         model.perform("run 200ms")
         #expect(try !model.band(of: 5).contains(/snapshot 1–\d+ from|chunks/))
@@ -171,8 +176,8 @@ struct SnapshotPictureTests {
         press("ss", on: &model)
         model.perform("crash n5")
         model.perform("run 1s")
-        #expect(model.headline.text == "n3's snapshot for n5 is stalled")
-        #expect(model.headline.more == "n5 is down")
+        #expect(model.state.headline.text == "n3's snapshot for n5 is stalled")
+        #expect(model.state.headline.more == "n5 is down")
     }
 
     @Test(
@@ -195,10 +200,11 @@ struct SnapshotPictureTests {
     func unsyncedDeletion() throws {
         let script = StoreScene.deleting + "\nrun 10ms\npropose n1 put z 3\nrun 25ms"
         var model = try StoreScene.model(script, showing: .snapshots)
-        #expect(model.pane(of: .snapshots).spoken().contains("Stage delete at n1, not done."))
+        #expect(model.state.pane(of: .snapshots).spoken().contains("Stage delete at n1, not done."))
         model.perform("run 10ms")
         #expect(
-            SnapshotsView(context: model.sideContext).charts.last?.stages.last?.progress == .passed)
+            SnapshotsView(context: model.state.sideContext).charts.last?.stages.last?.progress
+                == .passed)
     }
 
     @Test("a truncation that survives a crash is done")
@@ -208,7 +214,8 @@ struct SnapshotPictureTests {
             puts + "run until n1.commit == 10\nrun 0.5ms\ncrash n1 keep=9", showing: .snapshots,
             cluster: "nodes=3 rules=tinykv gc-limit=3")
         #expect(
-            model.pane(of: .snapshots).spoken().contains("Stage delete at n1, stopped: n1 is down.")
+            model.state.pane(of: .snapshots).spoken().contains(
+                "Stage delete at n1, stopped: n1 is down.")
         )
     }
 
@@ -229,7 +236,7 @@ struct SnapshotPictureTests {
         var model = modelAfter(
             "cluster nodes=3 rules=paper gc-limit=2\ncampaign n1\nrun 50ms\ncrash n3\n\(writes)"
                 + "run 400ms\nrestart n3\nrun until transfers == 1")
-        model.pause()
+        model.state.pause()
         let sentences = model.history.events.map {
             EventNarrator(model.l10n).sentence($0.kind, at: $0.node)
         }

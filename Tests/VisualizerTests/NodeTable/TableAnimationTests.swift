@@ -3,6 +3,9 @@ import TerminalUI
 import TestSupport
 import Testing
 
+@testable import Controls
+@testable import Panes
+@testable import UIState
 @testable import Visualizer
 
 /// A step is animated, but the animation never delays input.
@@ -10,7 +13,7 @@ import Testing
 struct TableAnimationTests {
     private func app(_ keys: [Key?], motion: Bool = true) -> App<InMemoryTerminal> {
         var model = modelAfter("campaign n1\nrun until leader == n1\nrun 100ms\npropose n1 put x 1")
-        model.pin(.rows)
+        model.state.pin(.rows)
         model.playback.isPlaying = false
         model.preferences.hasMotion = motion
         var terminal = InMemoryTerminal(size: Size(width: 80, height: 24))
@@ -25,7 +28,7 @@ struct TableAnimationTests {
         let start = TableAnimation.Start(place: model.history.place, time: model.world.now)
         press("s", on: &model)
         let after = screen(of: model)
-        let table = try #require(model.layout?.rect(of: .nodes))
+        let table = try #require(model.state.layout?.rect(of: .nodes))
         let frames = try #require(TableAnimation(from: start, to: model)).frames(on: before)
         let tables = ([before] + frames + [after]).map { $0.text(in: table) }
         #expect(tables.count == 4 && Set(tables).count == 4)

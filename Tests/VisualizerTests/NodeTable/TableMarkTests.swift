@@ -4,15 +4,18 @@ import TerminalUI
 import TestSupport
 import Testing
 
+@testable import Controls
 @testable import NodeTable
+@testable import Panes
 @testable import PictureParts
+@testable import UIState
 @testable import Visualizer
 
 @Suite("Each mark of the table has one meaning")
 struct TableMarkTests {
     private func model(_ script: String, nodes: Int = 5) -> Model {
         var model = modelAfter(script, nodes: nodes)
-        model.pin(.rows)
+        model.state.pin(.rows)
         return model
     }
 
@@ -97,7 +100,7 @@ struct TableMarkTests {
         model.handle(.resize(Size(width: 120, height: 36)))
         let rows = try model.table.layout.nodes.map(\.band.rows)
         func text() -> String {
-            model.clearNotice()
+            model.state.clearNotice()
             return screen(of: model).text
         }
         #expect(text().contains("t1  committed") && !text().contains("entry's term"))
@@ -113,7 +116,7 @@ struct TableMarkTests {
     @Test("what a focus does not name turns gray but keeps its fill, until the cursor moves")
     func focus() throws {
         var model = modelWithLeader("propose n1 put x 1\nrun 100ms\nfocus n2 log 2")
-        let table = try #require(model.layout.flatMap { NodeTableView(model, $0) })
+        let table = try #require(model.state.layout.flatMap { NodeTableView(model, $0) })
         let (axis, buffer) = (try #require(table.axis), screen(of: model))
         for (node, index) in [(2, 2), (2, 1), (3, 2)] {
             let cell = buffer[axis.middle(of: index), try #require(table.point(of: NodeID(node))).y]
@@ -122,7 +125,7 @@ struct TableMarkTests {
             #expect((cell.style == .term(1)) == isNamed)
         }
         press("x", on: &model)
-        #expect(model.focusedPage == nil)
+        #expect(model.state.focusedPage == nil)
     }
 
     private func cluster(writing keys: String, options: String = "") -> Model {

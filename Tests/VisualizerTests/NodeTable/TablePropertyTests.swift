@@ -5,8 +5,11 @@ import TerminalUI
 import TestSupport
 import Testing
 
+@testable import Controls
 @testable import NodeTable
+@testable import Panes
 @testable import PictureParts
+@testable import UIState
 @testable import Visualizer
 
 /// One moment of a story at one size, with the checks that every such screen has to pass.
@@ -24,7 +27,9 @@ private struct TableCheck {
 
     /// - Returns: nil if a pane has taken the table's place.
     init?(_ model: Model, script: [String]) {
-        guard let table = model.layout.flatMap({ NodeTableView(model, $0) }) else { return nil }
+        guard let table = model.state.layout.flatMap({ NodeTableView(model, $0) }) else {
+            return nil
+        }
         var buffer = ScreenBuffer(size: model.size, glyphs: model.glyphs)
         marks = table.render(on: &buffer)
         self.model = model
@@ -144,7 +149,7 @@ struct TablePropertyTests {
     private func varied(_ original: Model, size: Size, turn: Int) -> Model {
         var model: Model = original
         model.size = size
-        if turn % 4 == 1 { model.selectedNode = NodeID(1 + turn % model.world.nodes.count) }
+        if turn % 4 == 1 { model.state.selectedNode = NodeID(1 + turn % model.world.nodes.count) }
         if turn % 5 == 2 { model.glyphs = model.l10n.catalog.isChinese ? .cjk : .ascii }
         if turn % 3 == 1 {
             model.selection.focus = .messages

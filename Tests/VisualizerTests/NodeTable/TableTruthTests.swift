@@ -2,6 +2,9 @@ import RaftSim
 import TerminalUI
 import Testing
 
+@testable import Controls
+@testable import Panes
+@testable import UIState
 @testable import Visualizer
 
 @Suite("The table says nothing that belongs to another node, time or election")
@@ -42,7 +45,7 @@ struct TableTruthTests {
         let late = model.world.network.flightsInOrder.first { $0.message.kind.isResponse }
         model.selection.focus = .messages
         model.selection.message = try #require(late).number
-        let text: String = screen(of: model).text(in: try #require(model.layout?.table))
+        let text: String = screen(of: model).text(in: try #require(model.state.layout?.table))
         #expect(text.contains(label), "\(text)")
     }
 

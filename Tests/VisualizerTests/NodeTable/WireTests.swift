@@ -3,8 +3,11 @@ import Scenes
 import TerminalUI
 import Testing
 
+@testable import Controls
 @testable import NodeTable
+@testable import Panes
 @testable import PictureParts
+@testable import UIState
 @testable import Visualizer
 
 @Suite("The wires")
@@ -62,7 +65,7 @@ struct WireTests {
     @Test("a broadcast leaves as one pill, and its call is named once")
     func broadcast() throws {
         let model = model(Self.leading + "propose n1 put x 1; run until sent MsgApp; run 1ms")
-        let text: String = screen(of: model).text(in: try #require(model.layout?.table))
+        let text: String = screen(of: model).text(in: try #require(model.state.layout?.table))
         #expect(text.ranges(of: "◄ x=1").count == 1, "\(text)")
         #expect(text.ranges(of: "AppendEntries").count == 1, "\(text)")
     }
@@ -113,7 +116,7 @@ struct WireTests {
     @Test("under steady traffic, only the selected node's messages have words while it plays")
     func steadyTraffic() throws {
         var model = model(Self.leading + "workload clients=4 puts=100%; run 100ms")
-        model.selectedNode = NodeID(3)
+        model.state.selectedNode = NodeID(3)
         var labeled: Set<NodeID> = []
         for _ in 0..<20 {
             model.setUp("run 2ms")

@@ -4,8 +4,11 @@ import TerminalUI
 import TestSupport
 import Testing
 
+@testable import Controls
 @testable import Narrators
 @testable import NodeTable
+@testable import Panes
+@testable import UIState
 @testable import Visualizer
 
 @Suite("Playback glides from one main event to the next")
@@ -59,9 +62,10 @@ struct PlaybackTests {
     func markedRow() throws {
         var viewer = try Viewer(Self.fresh)
         viewer.watch(for: 10) { $0.history.events.count { $0.voteAnswer != nil } == 3 }
-        #expect(viewer.model.headline.text.contains("votes for"))
+        #expect(viewer.model.state.headline.text.contains("votes for"))
         #expect(
-            currentHistoryRow(of: viewer.model)?.text.contains(viewer.model.headline.text) == true)
+            currentHistoryRow(of: viewer.model)?.text.contains(viewer.model.state.headline.text)
+                == true)
     }
 
     private static func action(in world: Simulation, _ random: inout Random) -> String {
@@ -87,7 +91,7 @@ struct PlaybackTests {
             #expect(
                 shown.seconds + 1.5 * Viewer.frame >= Double(text.count) / 20, "\(new): \(story)")
         }
-        let told = viewer.sentences + [viewer.model.headline.text]
+        let told = viewer.sentences + [viewer.model.state.headline.text]
         for event in viewer.model.history.pastEvents(from: 0) {
             guard case .fact(.election(.roleChanged(let change))) = event.kind, change.to == .leader
             else { continue }
@@ -144,7 +148,7 @@ struct PlaybackTests {
         viewer.model.handle(.resize(Size(width: 200, height: 50)))
         viewer.watch(for: 30) { !$0.world.network.flights.isEmpty }
         try #require(!viewer.model.world.network.flights.isEmpty)
-        let names: Rect = try #require(viewer.model.layout).viewNames
+        let names: Rect = try #require(viewer.model.state.layout).viewNames
         let row: String = screen(of: viewer.model).text(in: names)
         #expect(!row.contains(/committed|memory|compacted|snapshot/), "\(row)")
     }
@@ -157,7 +161,7 @@ struct PlaybackTests {
         var areMessagesInFlight: Set<Bool> = []
         for _ in 0..<60 {
             viewer.watch(for: 2 * Viewer.frame)
-            let names: Rect = try #require(viewer.model.layout).viewNames
+            let names: Rect = try #require(viewer.model.state.layout).viewNames
             rows.insert(screen(of: viewer.model).text(in: names))
             areMessagesInFlight.insert(!viewer.model.world.network.flights.isEmpty)
         }
@@ -172,7 +176,7 @@ struct PlaybackTests {
         var rows: Set<String> = []
         for _ in 0..<50 {
             viewer.watch(for: 3 * Viewer.frame)
-            let names: Rect = try #require(viewer.model.layout).viewNames
+            let names: Rect = try #require(viewer.model.state.layout).viewNames
             rows.insert(screen(of: viewer.model).text(in: names))
         }
         #expect(rows.count == 1)
@@ -180,7 +184,7 @@ struct PlaybackTests {
         let place = viewer.model.history.exactPlace
         press(" ", on: &viewer.model)
         #expect(viewer.model.history.exactPlace == place)
-        #expect(!viewer.model.headline.more.isEmpty)
+        #expect(!viewer.model.state.headline.more.isEmpty)
     }
 
     @Test("at 80 columns, an entry passes at least six places on its wire")

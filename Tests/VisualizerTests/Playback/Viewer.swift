@@ -2,6 +2,9 @@ import Debugger
 import Narrators
 import RaftSim
 
+@testable import Controls
+@testable import Panes
+@testable import UIState
 @testable import Visualizer
 
 /// A user who lets a cluster play on a simulated clock, and notes how long each headline stays.
@@ -36,7 +39,7 @@ struct Viewer {
     }
 
     private mutating func look() {
-        let headline: Headline = model.shownHeadline(model.l10n)
+        let headline: Headline = model.state.shownHeadline(model.l10n)
         // A forwarded command gets its entry later, which changes no word.
         let last: Headline? = shown.last?.headline
         guard headline.text != last?.text || headline.more != last?.more else { return }

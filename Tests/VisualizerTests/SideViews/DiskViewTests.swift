@@ -4,7 +4,10 @@ import TerminalUI
 import TestSupport
 import Testing
 
+@testable import Controls
+@testable import Panes
 @testable import SideViews
+@testable import UIState
 @testable import Visualizer
 
 @Suite("The Disk view")
@@ -12,7 +15,7 @@ struct DiskViewTests {
     private static let torn = StoreScene.applying + "\ncrash n3 keep=1 torn"
 
     private func fates(_ model: Model) -> [WriteBatch.Fate]? {
-        DiskViewModel(model.target, in: model.world, model.l10n)?.batches
+        DiskViewModel(model.state.target, in: model.world, model.l10n)?.batches
             .filter { $0.database == .keyValue }.map(\.fate)
     }
 
@@ -32,7 +35,8 @@ struct DiskViewTests {
             "kvWB ✓ survived ┐┌ kvWB ✗ torn, lost ┐┌ kvWB ✗ lost", "put x=1 ││ put y=2 ││ put z=3",
             in: model)
         #expect(
-            model.pane(of: .disk).spoken().contains("kvWB, torn, lost: put y=2, AppliedIndex 8."))
+            model.state.pane(of: .disk).spoken().contains(
+                "kvWB, torn, lost: put y=2, AppliedIndex 8."))
     }
 
     @Test("a crash's batches last until the disk is used again", arguments: ["restart", "wipe"])
@@ -121,7 +125,7 @@ struct DiskViewTests {
             "disk n2 full\npropose n1 put x 1\nrun 50ms\nlook n2", showing: .disk,
             cluster: "nodes=3")
         expectOnScreen("the disk is full", "unsynced", in: model)
-        #expect(model.pane(of: .disk).spoken().contains { $0.contains("disk is full") })
+        #expect(model.state.pane(of: .disk).spoken().contains { $0.contains("disk is full") })
     }
 
     @Test(
@@ -148,7 +152,7 @@ struct DiskViewTests {
         #expect(model.world.data(of: NodeID(3))?.staleIndex == 6)
         #expect(model.world.state(of: NodeID(3)).applied == 8)
         #expect(
-            model.pane(of: .disk).spoken().contains {
+            model.state.pane(of: .disk).spoken().contains {
                 $0.hasSuffix("AppliedIndex. Disk: 8. Memory: 8.")
             })
     }

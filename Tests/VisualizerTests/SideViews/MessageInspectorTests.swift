@@ -1,10 +1,13 @@
-@testable import SideViews
-import RaftSim
 import Narrators
+import RaftSim
 import TerminalUI
 import TestSupport
 import Testing
 
+@testable import Controls
+@testable import Panes
+@testable import SideViews
+@testable import UIState
 @testable import Visualizer
 
 @Suite("The message inspector")
@@ -80,7 +83,7 @@ struct MessageInspectorTests {
         var model = modelAfter("run until leader\npropose leader put x 1\nrun 2ms", nodes: 3)
         while model.selection.focus != .messages { model.handle(.tab) }
         model.handle(.enter)
-        #expect(model.input.overlay == nil)
+        #expect(model.modes.overlay == nil)
         #expect(model.input.notice?.isError == true, "nothing is selected: it says so")
         model.handle(.down)
         let number = try #require(model.selection.message)
@@ -91,7 +94,7 @@ struct MessageInspectorTests {
         model.handle(.character("h"))
         #expect(MessageInspectorTests.text(model).contains("m\(number - 1)  "))
         model.handle(.escape)
-        #expect(model.input.overlay == nil)
+        #expect(model.modes.overlay == nil)
         for key in ":inspect m1" { model.handle(.character(key)) }
         model.handle(.enter)
         #expect(MessageInspectorTests.text(model).contains("m1  RequestVote"))

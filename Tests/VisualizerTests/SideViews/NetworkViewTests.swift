@@ -4,8 +4,11 @@ import TerminalUI
 import TestSupport
 import Testing
 
+@testable import Controls
+@testable import Panes
 @testable import Scenes
 @testable import SideViews
+@testable import UIState
 @testable import Visualizer
 
 @Suite("The network views")
@@ -28,7 +31,7 @@ struct NetworkViewTests {
 
     static func pane(_ model: Model, width: Int = 40, height: Int = 12) -> String {
         var buffer = ScreenBuffer(size: Size(width: width, height: height))
-        MessagesView(context: model.sideContext).render(in: buffer.bounds, on: &buffer)
+        MessagesView(context: model.state.sideContext).render(in: buffer.bounds, on: &buffer)
         return buffer.text
     }
 
@@ -213,7 +216,7 @@ struct NetworkViewTests {
                 line.lastIndex(of: "│").map { line.distance(from: line.startIndex, to: $0) }
             }
             #expect(Set(lanes).count == 1)
-            #expect(model.pane(of: .messages).note() == "\(place + 1)/\(list.count)")
+            #expect(model.state.pane(of: .messages).note() == "\(place + 1)/\(list.count)")
         }
     }
 
@@ -260,7 +263,7 @@ struct NetworkViewTests {
         #expect(reading.linkState(from: NodeID(5), to: NodeID(1)) == .faulty)
         #expect(reading.linkState(from: NodeID(2), to: NodeID(3)) == .cut, "a cut outlives a crash")
         var buffer = ScreenBuffer(size: Size(width: 40, height: 20))
-        NetworkView(context: model.sideContext).render(in: buffer.bounds, on: &buffer)
+        NetworkView(context: model.state.sideContext).render(in: buffer.bounds, on: &buffer)
         let rows = buffer.text.split(separator: "\n").map { $0.prefix(14) }
         #expect(rows[1] == " n1 · × × × ~ ")
         #expect(rows[2] == " n2 ✓ · × × × ")

@@ -4,7 +4,10 @@ import TerminalUI
 import TestSupport
 import Testing
 
+@testable import Controls
+@testable import Panes
 @testable import SideViews
+@testable import UIState
 @testable import Visualizer
 
 @Suite("The Ready loop view")
@@ -115,7 +118,7 @@ struct ReadyLoopViewTests {
         let model: Model = try StoreScene.model(
             "freeze n2\nbeat n1\nrun 10ms\nbeat n1\nrun 10ms\nlook n2", showing: .loop,
             cluster: "nodes=3")
-        let lines: String = model.pane(of: .loop).spoken().joined()
+        let lines: String = model.state.pane(of: .loop).spoken().joined()
         #expect(lines.contains("2 messages waiting") && !lines.contains("empty"))
     }
 }

@@ -1,8 +1,11 @@
-@testable import SideViews
 import RaftSim
 import TestSupport
 import Testing
 
+@testable import Controls
+@testable import Panes
+@testable import SideViews
+@testable import UIState
 @testable import Visualizer
 
 @Suite("The chart of a request follows its entry")

@@ -2,7 +2,10 @@ import RaftSim
 import TerminalUI
 import Testing
 
+@testable import Controls
+@testable import Panes
 @testable import SideViews
+@testable import UIState
 @testable import Visualizer
 
 @Suite("The layout of side views")
@@ -20,19 +23,19 @@ struct SideViewLayoutTests {
     func names(view: SideView) {
         #expect(LookPane(rawValue: view.rawValue) != nil)
         #expect(ShownView.Pane(rawValue: view.rawValue) != nil)
-        #expect(PromptQuery.table.contains { $0.name == view.rawValue })
+        #expect(Query.table.contains { $0.name == view.rawValue })
     }
 
     @Test("with three nodes, every view has nine rows", arguments: SideView.allCases)
     func threeNodes(view: SideView) throws {
         let model = try StoreScene.model("isolate n3", showing: view)
-        #expect(try #require(model.inside(of: .messages)).height >= 9)
+        #expect(try #require(model.state.inside(of: .messages)).height >= 9)
     }
 
     @Test("a diagram folds before a node is hidden", arguments: [3, 5, 7, 9, 14])
     func everyNode(count: Int) throws {
         let model = try StoreScene.model("", showing: .disk, cluster: "nodes=\(count)")
-        #expect(model.layout?.metrics.shown == count)
+        #expect(model.state.layout?.metrics.shown == count)
         expectOnScreen("Raft store", "key-value store", in: model)
     }
 
@@ -40,7 +43,7 @@ struct SideViewLayoutTests {
     func bounds(view: SideView) throws {
         var model = try StoreScene.model(StoreScene.applying, showing: view)
         press("z", on: &model)
-        let pane = model.pane(of: view)
+        let pane = model.state.pane(of: view)
         for width in [1, 20, 40, 69, 80, 120] {
             for height in [0, 1, 3, 8, 9, 12, 16, 26] {
                 let rect = Rect(x: 2, y: 2, width: width, height: height)

@@ -1,9 +1,12 @@
-@testable import SideViews
 import RaftSim
 import TerminalUI
 import TestSupport
 import Testing
 
+@testable import Controls
+@testable import Panes
+@testable import SideViews
+@testable import UIState
 @testable import Visualizer
 
 @Suite("Store views")
@@ -91,7 +94,7 @@ struct StoreViewTests {
             var model = Model(size: Size(width: width, height: 24))
             for key in ":help \(topic.rawValue)" { model.handle(.character(key)) }
             model.handle(.enter)
-            guard let page = model.input.page else {
+            guard let page = model.modes.page else {
                 Issue.record("no page about \(topic)")
                 continue
             }
@@ -99,7 +102,7 @@ struct StoreViewTests {
             for _ in 0..<tiered(fast: 5, extended: 500) { model.handle(.down) }
             #expect(StoreViewTests.text(model).contains(page.title))
             model.handle(.escape)
-            #expect(model.input.overlay == nil)
+            #expect(model.modes.overlay == nil)
         }
     }
 }

@@ -4,8 +4,11 @@ import TerminalUI
 import TestSupport
 import Testing
 
+@testable import Controls
 @testable import Narrators
 @testable import NodeTable
+@testable import Panes
+@testable import UIState
 @testable import Visualizer
 
 @Suite("A contested election is told by its votes")
@@ -84,7 +87,8 @@ struct ContestedElectionTests {
     private func checkViews(of user: Stepper, about subject: StopSubject, _ story: Comment) {
         let model = user.model
         #expect(
-            model.explainedRowNumber.map { WhyViewModel($0, in: model).subject } == subject.event,
+            model.state.explainedRowNumber.map { WhyViewModel($0, in: model).subject }
+                == subject.event,
             story)
         let expected: (headline: String, row: String)
         let node = subject.event.node
@@ -99,13 +103,13 @@ struct ContestedElectionTests {
         case .fact(.election(.roleChanged(let change))) where change.to == .leader:
             expected = ("\(node) leads term \(change.term)", "\(node) wins")
             let voters = model.l10n.names(countedVotes(in: model))
-            #expect(model.headline.more == "it won with the votes of \(voters)", story)
+            #expect(model.state.headline.more == "it won with the votes of \(voters)", story)
         case .termLost(let term, _): expected = ("Nobody wins term \(term)", "can win term \(term)")
         default: expected = ("\(node)", "s  \(node) ")
         }
         #expect(user.headline.contains(expected.headline), story)
         #expect(user.markedRow.contains(expected.row), story)
-        guard let campaign = subject.campaign, let layout = model.layout else { return }
+        guard let campaign = subject.campaign, let layout = model.state.layout else { return }
         let columns = NodeTableView(model, layout)?.campaigns.map(\.id) ?? []
         #expect(columns.contains(campaign), story)
     }
@@ -141,7 +145,7 @@ struct ContestedElectionTests {
         user.stops(limit: 2) { _ in }
         user.model.handle(.right)
         #expect(screen(of: user.model).text.contains("a drop or delay m3"))
-        #expect(user.model.menu.contains { "\($0)".contains("drop m3") })
+        #expect(user.model.state.menu.contains { "\($0)".contains("drop m3") })
     }
 
     @Test("a log that is behind is told once per campaign")

@@ -2,7 +2,10 @@ import RaftSim
 import TerminalUI
 import Testing
 
+@testable import Controls
 @testable import Debugger
+@testable import Panes
+@testable import UIState
 @testable import Visualizer
 
 @Suite("Whatever advances time can be stopped")
@@ -34,7 +37,7 @@ struct InterruptionTests {
                 return progress.count == 3 ? stop : nil
             }
         )
-        user.model.searches.longTask = task
+        user.model.state.searches.longTask = task
         press(keys, on: &user.model)
         #expect(Set(progress).count == 3 && progress.allSatisfy { $0.hasPrefix("simulating") })
         #expect(user.notice == "stopped at \(user.model.l10n.time(user.model.world.now))")

@@ -1,5 +1,8 @@
 import Testing
 
+@testable import Controls
+@testable import Panes
+@testable import UIState
 @testable import Visualizer
 
 @Suite("A command that is forwarded to a crashed leader")

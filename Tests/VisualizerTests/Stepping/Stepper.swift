@@ -3,6 +3,9 @@ import RaftSim
 import TerminalUI
 import Testing
 
+@testable import Controls
+@testable import Panes
+@testable import UIState
 @testable import Visualizer
 
 /// A user who acts on a cluster, and steps through what follows with `s`.
@@ -28,7 +31,7 @@ struct Stepper {
     var isCalledIdle: Bool { notice.contains("idle") }
 
     var headline: String {
-        model.shownHeadline(model.l10n).text
+        model.state.shownHeadline(model.l10n).text
     }
 
     /// The row of History that has the current event, as it is drawn.

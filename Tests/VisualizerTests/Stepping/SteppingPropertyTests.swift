@@ -3,6 +3,9 @@ import RaftSim
 import TestSupport
 import Testing
 
+@testable import Controls
+@testable import Panes
+@testable import UIState
 @testable import Visualizer
 
 @Suite("Stepping follows a random story to its end")

@@ -4,8 +4,11 @@ import TerminalUI
 import TestSupport
 import Testing
 
+@testable import Controls
 @testable import Narrators
+@testable import Panes
 @testable import SideViews
+@testable import UIState
 @testable import Visualizer
 
 @Suite("A stop's event is the subject of the whole screen")

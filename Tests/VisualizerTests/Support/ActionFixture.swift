@@ -5,7 +5,10 @@ import TerminalUI
 import TestSupport
 import Testing
 
+@testable import Controls
 @testable import Debugger
+@testable import Panes
+@testable import UIState
 @testable import Visualizer
 
 /// A state in which an action is enabled, how to invoke it, and what it must change; and a state in
@@ -166,7 +169,7 @@ struct ActionFixture: Sendable {
         case .members:
             ActionFixture(
                 session: leader, before: keys("2"),
-                holds: { $1.input.prompt?.field.text == "change leader r2 " },
+                holds: { $1.modes.prompt?.field.text == "change leader r2 " },
                 disabled: Disabled(reason: "there is no leader"))
         case .addNode:
             ActionFixture(
@@ -196,7 +199,7 @@ struct ActionFixture: Sendable {
         case .inspectMessage:
             ActionFixture(
                 session: "run until leader",
-                holds: { $1.input.overlay?.unwrapped(as: MessageOverlay.self) != nil },
+                holds: { $1.modes.overlay?.unwrapped(as: MessageOverlay.self) != nil },
                 disabled: Disabled(reason: "no message is in flight"))
         case .deliver: message { $1.world.network.flight($0.selection.message ?? 0) == nil }
         case .duplicate: message { $1.world.network.inFlightCount > $0.world.network.inFlightCount }
@@ -346,7 +349,7 @@ struct ActionFixture: Sendable {
                 $0.preferences.usesMouse == true && $1.preferences.usesMouse == false
             })
         case .whyNot:
-            ActionFixture(session: leader, before: keys("2"), holds: { $1.input.overlay != nil })
+            ActionFixture(session: leader, before: keys("2"), holds: { $1.modes.overlay != nil })
         case .filter:
             ActionFixture(
                 session: leader, typed: "n2 votes",
@@ -379,7 +382,7 @@ struct ActionFixture: Sendable {
                 holds: { _, after in
                     guard let type = ModeTests.overlays.first(where: { $0.action == action })
                     else { return false }
-                    return after.input.overlay?.unwrapped(as: type) != nil
+                    return after.modes.overlay?.unwrapped(as: type) != nil
                 })
         }
     }
@@ -403,7 +406,7 @@ struct ActionFixture: Sendable {
     }
 
     private static func isInspected(_ before: Model, _ after: Model) -> Bool {
-        guard let page = after.input.overlay?.unwrapped(as: MessageOverlay.self)?.page else {
+        guard let page = after.modes.overlay?.unwrapped(as: MessageOverlay.self)?.page else {
             return false
         }
         return page.number == before.selection.message
@@ -420,7 +423,7 @@ struct ActionFixture: Sendable {
 
     /// Where the event that the Why pane explains happened.
     private static func explained(_ model: Model) -> NodeID? {
-        model.explainedRow.map { model.history.events[$0.headline].node }
+        model.state.explainedRow.map { model.history.events[$0.headline].node }
     }
 
     private static func timers(_ model: Model) -> Set<Int> {
@@ -447,11 +450,11 @@ final class EchoingCluster: ClusterBackend, AttachedNodes {
     func step(to target: StepTarget, in model: inout Model) {}
     func extend(_ runner: inout SessionRunner, until end: VirtualTime?) -> Bool { false }
     func catchUp(_ model: inout Model) -> Bool { false }
-    func requestBuild(in model: inout Model) { model.showNotice("rebuild") }
+    func requestBuild(in model: inout Model) { model.state.showNotice("rebuild") }
     func cancelBuild(in model: inout Model) { model.backend = EchoingCluster() }
 
     func perform(_ line: String, in model: inout Model) -> Bool {
-        model.showNotice(line)
+        model.state.showNotice(line)
         return true
     }
 }
@@ -475,7 +478,7 @@ final class EchoingSource: SourcePane {
             return true
         }
         guard [.source, .breakpoint, .editor].contains(action) else { return false }
-        model.showNotice("\(action)")
+        model.state.showNotice("\(action)")
         return true
     }
 }

@@ -4,9 +4,12 @@ import Scenes
 import TerminalUI
 import Testing
 
+@testable import Controls
 @testable import NodeRing
 @testable import NodeTable
+@testable import Panes
 @testable import PictureParts
+@testable import UIState
 @testable import Visualizer
 
 /// Reads the log grid of either picture back from the screen, and compares it with the simulation.
@@ -24,7 +27,9 @@ struct GridReader {
 
     /// - Returns: nil if the screen has no grid.
     init?(_ model: Model, script: [String] = []) {
-        guard let layout = model.layout, let picture = model.picture(in: layout) else { return nil }
+        guard let layout = model.state.layout, let picture = model.state.picture(in: layout) else {
+            return nil
+        }
         if let ring = picture as? NodeRingView {
             scene = ring.scene
             axis = ring.logs.axis

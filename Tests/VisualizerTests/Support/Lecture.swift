@@ -1,9 +1,12 @@
-import RaftSim
 import ContentLibrary
+import RaftSim
 import TerminalUI
 import TestSupport
 import Testing
 
+@testable import Controls
+@testable import Panes
+@testable import UIState
 @testable import Visualizer
 
 /// Simulates a teacher at the keyboard, and counts key presses but not waiting.
@@ -15,7 +18,7 @@ struct Lecture {
 
     init(_ width: Int, _ height: Int, hall: Bool) {
         model = Model(size: Size(width: width, height: height))
-        if hall { model.pin(.hall) }
+        if hall { model.state.pin(.hall) }
     }
 
     /// Starts like `raftarium --hall --rules NAME`.
@@ -27,7 +30,7 @@ struct Lecture {
         let setup = ClusterSetup(options: defaults.ofNewCluster(under: rules))
         model = Model(setup: setup, size: model.size)
         model.runner.beginRecord()
-        if hall { model.pin(.hall) }
+        if hall { model.state.pin(.hall) }
     }
 
     /// Expects the session's recording to replay to the same state.
@@ -85,7 +88,7 @@ struct Lecture {
         // The screen changes mainly when events happen, so check other frames only occasionally.
         var rows = -1
         for frame in 0..<400 {
-            let count = model.story.rows.count
+            let count = model.state.story.rows.count
             if count != rows || frame % 10 == 0, shows(text) { break }
             rows = count
             model.elapse(microseconds: 100_000)

@@ -5,6 +5,9 @@ import RaftTrials
 import Scenes
 import TestSupport
 
+@testable import Controls
+@testable import Panes
+@testable import UIState
 @testable import Visualizer
 
 /// The tables in the docs that are generated from the program's own tables.
@@ -17,7 +20,7 @@ extension Localizer {
 
     var promptAsMarkdown: String {
         "| command | description | example |\n|---|---|---|\n"
-            + PromptQuery.screenQueries.map { query in
+            + Query.allCases.map { query in
                 let help = HelpFormatter(self).help(query)
                 return "| `:\(query.usage.inCell)` | \(help) | `:\(query.example.inCell)` |\n"
             }.joined()

@@ -3,8 +3,11 @@ import RaftSim
 import TerminalUI
 import Testing
 
+@testable import Controls
 @testable import NodeTable
+@testable import Panes
 @testable import PictureParts
+@testable import UIState
 @testable import Visualizer
 
 /// The one place where tests find a node's rows on the screen.

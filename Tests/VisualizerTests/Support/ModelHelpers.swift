@@ -5,6 +5,9 @@ import TerminalUI
 import TestSupport
 import Testing
 
+@testable import Controls
+@testable import Panes
+@testable import UIState
 @testable import Visualizer
 
 // Apple's SDKs have types of these names, too.
@@ -15,7 +18,7 @@ typealias Rect = TerminalUI.Rect
 func modelWithLeader(_ script: String = "") -> Model {
     var model = modelAfter(
         "campaign n1\nrun 100ms\n" + script, size: Size(width: 80, height: 24), layout: .rows)
-    model.clearNotice()
+    model.state.clearNotice()
     return model
 }
 
@@ -95,7 +98,7 @@ func eventSentences(of model: Model) -> [String] {
 
 /// The row of History that is in bold because it has the current event, as it is drawn.
 func currentHistoryRow(of model: Model) -> (y: Int, text: String)? {
-    guard let history = model.inside(of: .history) else { return nil }
+    guard let history = model.state.inside(of: .history) else { return nil }
     let buffer: ScreenBuffer = screen(of: model)
     let rows: [Rect] = (0..<history.height).map(history.row)
     let bold: Rect? = rows.last { row in

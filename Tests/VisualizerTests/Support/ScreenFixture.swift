@@ -3,6 +3,9 @@ import RaftSim
 import TerminalUI
 import Testing
 
+@testable import Controls
+@testable import Panes
+@testable import UIState
 @testable import Visualizer
 
 /// A screen snapshot: the script that produces it, its size and its glyphs.
@@ -187,10 +190,10 @@ struct ScreenFixture: CustomStringConvertible, Sendable {
         var model: Model
         if isPresented {
             model = try modelPresenting(session, size: size)
-            model.setCatalog(language)
+            model.state.setCatalog(language)
         } else {
             model = Model(setup: ClusterSetup(nodeCount: nodes), size: size)
-            model.setCatalog(language)
+            model.state.setCatalog(language)
             model.setUp(session)
             model.handle(.character(" "))
         }

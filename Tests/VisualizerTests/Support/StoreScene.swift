@@ -1,9 +1,12 @@
-@testable import SideViews
 import RaftSim
 import TerminalUI
 import TestSupport
 import Testing
 
+@testable import Controls
+@testable import Panes
+@testable import SideViews
+@testable import UIState
 @testable import Visualizer
 
 /// Moments in the ready loop and on the disk of a cluster that n1 leads.

@@ -2,6 +2,9 @@ import RaftSim
 import TerminalUI
 import Testing
 
+@testable import Controls
+@testable import Panes
+@testable import UIState
 @testable import Visualizer
 
 /// A seeded story in which a user writes, crashes, freezes, partitions, campaigns and changes the
@@ -29,7 +32,7 @@ struct TableStory {
         ]
         model = modelAfter(script.joined(separator: "\n"), size: size, layout: .rows)
         model.preferences.hasTints = true
-        model.setCatalog(language.catalog)
+        model.state.setCatalog(language.catalog)
     }
 
     /// Every third turn is an action.
@@ -40,7 +43,7 @@ struct TableStory {
             script.append(line)
             model.perform(line)
         }
-        model.clearNotice()
+        model.state.clearNotice()
     }
 
     private mutating func action() -> [String] {

@@ -2,8 +2,11 @@ import RaftSim
 import TerminalUI
 import Testing
 
+@testable import Controls
 @testable import Narrators
 @testable import NodeTable
+@testable import Panes
+@testable import UIState
 @testable import Visualizer
 
 @Suite("Headlines")
@@ -95,7 +98,7 @@ struct HeadlineTests {
         var passed = 0
         while model.world.leader == nil {
             press("c", on: &model)
-            let event: Event? = model.explainedRow.map { model.history.events[$0.headline] }
+            let event: Event? = model.state.explainedRow.map { model.history.events[$0.headline] }
             guard event?.news.endsStep == false else {
                 lastStop = text(of: model)
                 continue

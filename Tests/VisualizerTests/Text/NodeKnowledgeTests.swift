@@ -1,10 +1,13 @@
-@testable import SideViews
-import RaftSim
 import Narrators
+import RaftSim
 import TerminalUI
 import TestSupport
 import Testing
 
+@testable import Controls
+@testable import Panes
+@testable import SideViews
+@testable import UIState
 @testable import Visualizer
 
 @Suite("Explanations separate what is true from what a node knows")
@@ -135,12 +138,12 @@ struct NodeKnowledgeTests {
         var model = Model(
             walkthrough: try Walkthrough(script: script),
             size: Size(width: 120, height: 40))
-        model.travel(to: Place(branch: model.history.current, moves: model.history.tipMoves))
+        model.state.travel(to: Place(branch: model.history.current, moves: model.history.tipMoves))
         let row = try #require(
-            model.story.rows.lastIndex { row in
-                model.headline(of: row).contains("n1 answers request 32 with \"not leader")
+            model.state.story.rows.lastIndex { row in
+                model.state.headline(of: row).contains("n1 answers request 32 with \"not leader")
             })
-        let events = model.story.rows[row].events.map { model.history.events[$0] }
+        let events = model.state.story.rows[row].events.map { model.history.events[$0] }
         try #require(events.contains { $0.kind.isFact }, "the round has handled an AppendEntries")
         model.select(row: row)
         let reading = WhyViewModel(row, in: model)
@@ -191,7 +194,9 @@ struct NodeKnowledgeTests {
     func links() {
         func rows(_ session: String) -> [String] {
             let model = modelAfter(Self.led + session)
-            return model.story.rows.map { model.headline(of: $0) }.filter { $0.contains("link") }
+            return model.state.story.rows.map { model.state.headline(of: $0) }.filter {
+                $0.contains("link")
+            }
         }
         #expect(rows("isolate n1\npartition n1 n2 | n3") == [])
         #expect(rows("cut n1 n2\ncut n1 -> n3") == ["3 links are cut"])

@@ -1,11 +1,14 @@
 import Foundation
 import Localization
-import RaftSim
 import Narrators
+import RaftSim
 import TerminalUI
 import TestSupport
 import Testing
 
+@testable import Controls
+@testable import Panes
+@testable import UIState
 @testable import Visualizer
 
 /// A pseudo-language that replaces every letter with a Cyrillic one of the same width. Any Latin

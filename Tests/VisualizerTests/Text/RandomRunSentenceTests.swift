@@ -1,10 +1,13 @@
+import Narrators
 import RaftSim
 import RaftTrials
-import Narrators
 import TerminalUI
 import TestSupport
 import Testing
 
+@testable import Controls
+@testable import Panes
+@testable import UIState
 @testable import Visualizer
 
 /// Whatever happens, every sentence about it is well formed and agrees with the simulation.
@@ -26,7 +29,7 @@ struct RandomRunSentenceTests {
         var model = try Self.model(seed)
         let tip = try #require(model.history.branch(model.history.current)).tip.moves
         for move in sample(30, of: stride(from: 1, through: tip, by: max(1, tip / 150))) {
-            model.travel(to: Place(branch: model.history.current, moves: move))
+            model.state.travel(to: Place(branch: model.history.current, moves: move))
             let (world, l10n) = (model.world, model.l10n)
             let headline = HeadlineFormatter(l10n).headline(of: world, model.history.events)
             let why = LinearHistoryPresenter(model).why()

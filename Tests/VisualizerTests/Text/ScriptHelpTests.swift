@@ -3,6 +3,9 @@ import Narrators
 import RaftSim
 import Testing
 
+@testable import Controls
+@testable import Panes
+@testable import UIState
 @testable import Visualizer
 
 /// Checks the catalog's message families, whose keys the source scans cannot find.
@@ -26,14 +29,14 @@ struct ScriptHelpTests {
         ScriptHelpTests.check("option", OptionRow.table.map(\.name))
         ScriptHelpTests.check("condition", ConditionRow.table.map(\.name))
         ScriptHelpTests.check("preset", Preset.table.map(\.name))
-        ScriptHelpTests.check("screenCommand", PromptQuery.screenQueries.map(\.name))
-        ScriptHelpTests.check("query", PromptQuery.linearQueries.map(\.name))
+        ScriptHelpTests.check("screenCommand", Query.allCases.map(\.name))
+        ScriptHelpTests.check("query", LinearQuery.table.map(\.name))
     }
 
     @Test("no prompt query shadows a script command")
     func hidden() {
         #expect(
-            PromptQuery.screenQueries.map(\.name).filter { Grammar.row(named: $0) != nil } == [])
+            Query.allCases.map(\.name).filter { Grammar.row(named: $0) != nil } == [])
     }
 
     @Test("everything that a parse error can expect has a message")

@@ -1,9 +1,12 @@
-@testable import SideViews
 import RaftSim
 import TerminalUI
 import TestSupport
 import Testing
 
+@testable import Controls
+@testable import Panes
+@testable import SideViews
+@testable import UIState
 @testable import Visualizer
 
 @Suite("TinyKV's own names")
@@ -21,7 +24,7 @@ struct TinyKVNameTests {
     }
 
     private static func rows(of model: Model) -> [String] {
-        model.latest.rows.map { model.viewModel(of: $0).sentence }
+        model.state.latest.rows.map { model.state.viewModel(of: $0).sentence }
     }
 
     @Test("the local messages name their steps, and change nothing else")

@@ -2,7 +2,10 @@ import RaftSim
 import TerminalUI
 import Testing
 
+@testable import Controls
 @testable import Debugger
+@testable import Panes
+@testable import UIState
 @testable import Visualizer
 
 @Suite("Two branches side by side")
@@ -13,7 +16,7 @@ struct ComparisonViewTests {
     }
 
     private func sides(_ model: Model) -> ComparisonViewModel? {
-        guard let sides = model.input.overlay?.unwrapped(as: ComparisonOverlay.self)?.sides else {
+        guard let sides = model.modes.overlay?.unwrapped(as: ComparisonOverlay.self)?.sides else {
             return nil
         }
         return sides
@@ -129,7 +132,7 @@ struct ComparisonViewTests {
             time += 1
             return time > polls ? 1_000_000 : 0
         }
-        (task.screen, model.searches.longTask) = ((clock, { _ in .escape }), task)
+        (task.screen, model.state.searches.longTask) = ((clock, { _ in .escape }), task)
         type("compare off", &model)
         #expect(task.isCanceled && sides(model)?.claims.chance == nil)
         task.screen = nil
@@ -138,7 +141,7 @@ struct ComparisonViewTests {
         let before = try #require(sides(model))
         (task.screen, time) = ((clock, { _ in .escape }), polls - 1)
         press("ws", on: &model)
-        let after = try #require(model.input.overlay?.unwrapped(as: ComparisonOverlay.self))
+        let after = try #require(model.modes.overlay?.unwrapped(as: ComparisonOverlay.self))
         #expect(after.sides.time == before.time && after.explanation == nil)
         #expect(after.sides.runs.map(\.history.place) == before.runs.map(\.history.place))
         #expect(model.input.notice?.text.contains("canceled") == true)
@@ -186,7 +189,7 @@ struct ComparisonViewTests {
         #expect(model.input.notice?.isError == true)
         type("compare on off on", &model)
         #expect(model.input.notice?.text.contains("expected compare [[BRANCH] BRANCH]") == true)
-        #expect(model.input.overlay == nil)
+        #expect(model.modes.overlay == nil)
         // Without a name, it compares with the current branch's parent.
         let left = model.history.branch.parent.flatMap(model.history.branch)?.name
         type("compare", &model)
@@ -197,6 +200,6 @@ struct ComparisonViewTests {
         #expect(sides(model)?.one.name == "off")
         model.handle(.escape)
         model.handle(.escape)
-        #expect(model.input.overlay == nil)
+        #expect(model.modes.overlay == nil)
     }
 }

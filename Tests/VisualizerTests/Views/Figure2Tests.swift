@@ -3,7 +3,10 @@ import RaftSim
 import TerminalUI
 import Testing
 
+@testable import Controls
+@testable import Panes
 @testable import SideViews
+@testable import UIState
 @testable import Visualizer
 
 @Suite("Figure 2 on the screen")
@@ -17,7 +20,7 @@ struct Figure2Tests {
     private func model(_ script: String, nodes: Int = 5) -> Model {
         var model = modelAfter(
             "cluster nodes=\(nodes) latency=10ms\n\(script)", size: Size(width: 80, height: 24))
-        model.pin(.rows)
+        model.state.pin(.rows)
         return model
     }
 
@@ -27,7 +30,7 @@ struct Figure2Tests {
     }
 
     private func inspected(_ model: Model) -> Int? {
-        if let page = model.input.overlay?.unwrapped(as: MessageOverlay.self)?.page {
+        if let page = model.modes.overlay?.unwrapped(as: MessageOverlay.self)?.page {
             page.number
         } else {
             nil

@@ -5,14 +5,17 @@ import TerminalUI
 import TestSupport
 import Testing
 
+@testable import Controls
+@testable import Panes
+@testable import UIState
 @testable import Visualizer
 
 @Suite("The first screen")
 struct FirstScreenTests {
     private func model(_ width: Int = 80, _ height: Int = 24) throws -> Model {
         var model = Model(size: Size(width: width, height: height))
-        model.pin(.rows)
-        model.pause()
+        model.state.pin(.rows)
+        model.state.pause()
         model.offer(
             tour: Tour(try Session(script: try #require(ScenarioLibrary.named("tour")).text)))
         return model

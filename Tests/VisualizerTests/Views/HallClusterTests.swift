@@ -3,6 +3,9 @@ import RaftSim
 import TerminalUI
 import Testing
 
+@testable import Controls
+@testable import Panes
+@testable import UIState
 @testable import Visualizer
 
 @Suite("A lecture hall's cluster")
@@ -26,14 +29,14 @@ struct HallClusterTests {
     @Test("a lesson's titles have one size", arguments: [(120, 36), (200, 50)])
     func titles(width: Int, height: Int) throws {
         var model: Model = try modelPresenting(lesson: "an-election")
-        model.pin(.hall)
+        model.state.pin(.hall)
         model.handle(.resize(Size(width: width, height: height)))
         var heights: Set<Int> = []
         for _ in 0..<12 {
             model.handle(.pageDown)
             guard !model.playback.isPlaying else { continue }
             let letters: String = screen(of: model).text(
-                in: try #require(model.layout).largeHeadline)
+                in: try #require(model.state.layout).largeHeadline)
             heights.insert(letters.split(separator: "\n").count { !String($0).trimmed.isEmpty })
         }
         #expect(heights == [width < 160 ? 3 : 5])

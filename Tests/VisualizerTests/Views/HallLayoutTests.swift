@@ -2,6 +2,9 @@ import RaftSim
 import TerminalUI
 import Testing
 
+@testable import Controls
+@testable import Panes
+@testable import UIState
 @testable import Visualizer
 
 /// Reads the large letters of the hall layout back from the screen.
@@ -10,7 +13,7 @@ struct HallScreenReader {
 
     /// - Parameter pane: nil reads the whole screen.
     init(_ model: Model, in pane: PaneName? = nil) {
-        let place = pane.flatMap { model.layout?.rect(of: $0) } ?? Rect(model.size)
+        let place = pane.flatMap { model.state.layout?.rect(of: $0) } ?? Rect(model.size)
         rows = screen(of: model).text.split(separator: "\n", omittingEmptySubsequences: false)
             .dropFirst(place.y).prefix(place.height)
             .map { Array(String($0).padding(model.size.width)) }
@@ -57,7 +60,7 @@ func expectToRead(
 struct HallLayoutTests {
     private func hall(_ session: String, _ width: Int = 80, _ height: Int = 24) -> Model {
         var model = modelAfter(session, size: Size(width: width, height: height))
-        model.pin(.hall)
+        model.state.pin(.hall)
         return model
     }
 
@@ -111,10 +114,10 @@ struct HallLayoutTests {
     @Test("the Why pane is hidden until requested, and esc hides it again")
     func story() {
         var model = hall("run until leader", 80, 30)
-        #expect(model.layout?.slots.map(\.pane) == [.nodes])
+        #expect(model.state.layout?.slots.map(\.pane) == [.nodes])
         press("w", on: &model)
-        #expect(model.layout?.slots.map(\.pane) == [.nodes, .why])
+        #expect(model.state.layout?.slots.map(\.pane) == [.nodes, .why])
         press("⎋", on: &model)
-        #expect(model.layout?.slots.map(\.pane) == [.nodes])
+        #expect(model.state.layout?.slots.map(\.pane) == [.nodes])
     }
 }

@@ -4,6 +4,9 @@ import TerminalUI
 import TestSupport
 import Testing
 
+@testable import Controls
+@testable import Panes
+@testable import UIState
 @testable import Visualizer
 
 /// A cluster in which nothing is wrong shows nothing that looks wrong.
@@ -19,7 +22,7 @@ struct HealthyClusterTests {
     }
 
     private func readings(_ model: Model) -> [EventRowViewModel] {
-        model.visibleRows.map { model.viewModel(of: model.story.rows[$0]) }
+        model.state.visibleRows.map { model.state.viewModel(of: model.state.story.rows[$0]) }
     }
 
     @Test("ten proposals show no red row, at low or high latency")
@@ -52,12 +55,15 @@ struct HealthyClusterTests {
             return false
         }
         #expect(refusals.count > 1)
-        let events = model.story.events
-        let told = model.visibleRows.filter {
-            events[model.story.rows[$0].headline].kind.isHarmlessRefusal
+        let events = model.state.story.events
+        let told = model.state.visibleRows.filter {
+            events[model.state.story.rows[$0].headline].kind.isHarmlessRefusal
         }
         #expect(told.count == 1)
-        #expect(told.allSatisfy { model.viewModel(of: model.story.rows[$0]).style == .textDim })
+        #expect(
+            told.allSatisfy {
+                model.state.viewModel(of: model.state.story.rows[$0]).style == .textDim
+            })
     }
 
     @Test("P proposes ten values that fill several chunks, and one step back undoes them all")

@@ -4,6 +4,9 @@ import TerminalUI
 import TestSupport
 import Testing
 
+@testable import Controls
+@testable import Panes
+@testable import UIState
 @testable import Visualizer
 
 /// A snapshot of one layout with every node state in it, stored as text and a style grid.
@@ -90,7 +93,7 @@ struct LayoutFixture: CustomStringConvertible, Sendable {
     func rendered() -> String {
         guard var model = LayoutFixture.models[nodes] else { return "" }
         model.handle(.resize(size))
-        model.pin(arrangement)
+        model.state.pin(arrangement)
         model.glyphs = glyphs
         model.input.notice = nil
         model.updateForecast()
@@ -145,8 +148,8 @@ struct LayoutTests {
                 var model = Model(
                     setup: ClusterSetup(nodeCount: nodes), size: Size(width: width, height: height))
                 for wish in Arrangement.allCases {
-                    model.pin(wish)
-                    guard let layout = model.layout else { continue }
+                    model.state.pin(wish)
+                    guard let layout = model.state.layout else { continue }
                     for place in layout.slots {
                         let isInside = place.rect.intersection(Rect(model.size)) == place.rect
                         let least = place.title == .absent ? 1 : 2
@@ -167,10 +170,10 @@ struct LayoutTests {
         for wish in Arrangement.allCases {
             for size in [wish.smallest, Size(width: 80, height: 24), Size(width: 250, height: 70)] {
                 var model = Model(setup: ClusterSetup(nodeCount: nodes), size: size)
-                model.pin(wish)
+                model.state.pin(wish)
                 for pane in PaneName.allCases {
                     model.selection.focus(on: pane, in: model.world)
-                    let rect = model.layout?.rect(of: pane == .log ? .nodes : pane)
+                    let rect = model.state.layout?.rect(of: pane == .log ? .nodes : pane)
                     #expect(rect?.height ?? 0 >= 2, "\(pane) in \(wish) at \(size)")
                 }
             }

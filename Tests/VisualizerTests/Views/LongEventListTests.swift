@@ -3,6 +3,9 @@ import TerminalUI
 import TestSupport
 import Testing
 
+@testable import Controls
+@testable import Panes
+@testable import UIState
 @testable import Visualizer
 
 /// The history keeps its important rows, however long a cluster idles.
@@ -14,9 +17,11 @@ struct LongEventListTests {
     @Test("after a minute of heartbeats, the history still shows the election")
     func remembered() throws {
         var model = lecture()
-        model.scanWholeBranch()
+        model.state.scanWholeBranch()
         #expect(model.history.events.first.map { $0.time.microseconds > 50_000_000 } == true)
-        let said = model.visibleRows.map { model.headline(of: model.story.rows[$0]) }
+        let said = model.state.visibleRows.map {
+            model.state.headline(of: model.state.story.rows[$0])
+        }
         #expect(said.contains { $0.contains("becomes leader in term 1") })
         #expect(screen(of: model).text.contains("leads term 1"))
     }
@@ -26,15 +31,17 @@ struct LongEventListTests {
         var model = lecture()
         press("/votes", on: &model)
         model.handle(.enter)
-        let row = try #require(model.selectedRow)
-        #expect(model.headline(of: model.story.rows[row]).contains("votes"))
-        model.filter(by: "votes")
-        #expect(model.visibleRows.count > 1)
-        #expect(model.visibleRows.allSatisfy { model.story.rows[$0].step < 200 })
-        model.filter(by: "")
+        let row = try #require(model.state.selectedRow)
+        #expect(model.state.headline(of: model.state.story.rows[row]).contains("votes"))
+        model.state.filter(by: "votes")
+        #expect(model.state.visibleRows.count > 1)
+        #expect(model.state.visibleRows.allSatisfy { model.state.story.rows[$0].step < 200 })
+        model.state.filter(by: "")
         press("C", on: &model)
-        let previous = try #require(model.story.lastRow(at: .story))
-        #expect(model.headline(of: model.story.rows[previous]).contains("answers request 1"))
+        let previous = try #require(model.state.story.lastRow(at: .story))
+        #expect(
+            model.state.headline(of: model.state.story.rows[previous]).contains("answers request 1")
+        )
         #expect(model.history.stepCount > 20 && model.history.stepCount < 2_000)
     }
 
@@ -43,7 +50,7 @@ struct LongEventListTests {
         var model = lecture()
         press("/becomes leader in term 1", on: &model)
         model.handle(.enter)
-        let row = try #require(model.selectedRow)
+        let row = try #require(model.state.selectedRow)
         let reading = WhyViewModel(row, in: model)
         let short = modelAfter("run until leader")
         let same = try #require(short.story.lastRow(at: .story))
@@ -52,21 +59,23 @@ struct LongEventListTests {
         // Go to its cause, which the history does not show, and back to the question.
         let place = model.history.place
         press("ww", on: &model)
-        #expect(model.history.place != place || model.selectedRow != row)
+        #expect(model.history.place != place || model.state.selectedRow != row)
         model.handle(.escape)
-        #expect(model.history.place == place && model.selectedRow.flatMap(model.player.key) != nil)
+        #expect(
+            model.history.place == place && model.state.selectedRow.flatMap(model.player.key) != nil
+        )
     }
 
     @Test("the selected row stays selected while time passes and old events are discarded")
     func selection() throws {
         var model = modelAfter("run until leader")
-        let row = try #require(model.story.lastRow(at: .story))
-        model.selectedRow = row
-        let said = model.headline(of: model.story.rows[row])
+        let row = try #require(model.state.story.lastRow(at: .story))
+        model.state.selectedRow = row
+        let said = model.state.headline(of: model.state.story.rows[row])
         for _ in 0..<12 { model.perform("run 5s") }
-        model.scanWholeBranch()
-        let now = try #require(model.selectedRow)
-        #expect(model.headline(of: model.story.rows[now]) == said)
+        model.state.scanWholeBranch()
+        let now = try #require(model.state.selectedRow)
+        #expect(model.state.headline(of: model.state.story.rows[now]) == said)
     }
 
     @Test("a very long history drops old rows but keeps the election", .extended)
@@ -75,11 +84,13 @@ struct LongEventListTests {
         model.player.timeline.maxRows = 60
         for number in 0..<80 { model.perform("propose leader put k\(number) 1") }
         model.perform("run 60s")
-        model.scanWholeBranch()
-        #expect(model.timeline.rows.count <= 120)
-        let said = model.visibleRows.map { model.headline(of: model.story.rows[$0]) }
+        model.state.scanWholeBranch()
+        #expect(model.state.timeline.rows.count <= 120)
+        let said = model.state.visibleRows.map {
+            model.state.headline(of: model.state.story.rows[$0])
+        }
         #expect(said.contains { $0.contains("becomes leader in term 1") })
-        for row in model.timeline.rows { #expect(row.row.events.contains(row.row.headline)) }
+        for row in model.state.timeline.rows { #expect(row.row.events.contains(row.row.headline)) }
     }
 
     @Test("a new branch shows its own past")
@@ -89,8 +100,10 @@ struct LongEventListTests {
         model.perform("run 5ms")
         model.perform("crash n3")
         model.perform("run 60s")
-        model.scanWholeBranch()
-        let said = model.visibleRows.map { model.headline(of: model.story.rows[$0]) }
+        model.state.scanWholeBranch()
+        let said = model.state.visibleRows.map {
+            model.state.headline(of: model.state.story.rows[$0])
+        }
         #expect(said.contains { $0.contains("n3 crashes") || $0.contains("n3") })
         #expect(!said.contains { $0.hasPrefix("n2 crash") })
     }

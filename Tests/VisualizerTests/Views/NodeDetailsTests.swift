@@ -3,7 +3,10 @@ import RaftSim
 import TerminalUI
 import Testing
 
+@testable import Controls
+@testable import Panes
 @testable import Scenes
+@testable import UIState
 @testable import Visualizer
 
 /// A node's details come from one source and are the same in every view.
@@ -11,7 +14,7 @@ import Testing
 struct NodeDetailsTests {
     private func model(_ session: String, _ width: Int = 80, _ height: Int = 24) -> Model {
         var model = modelAfter(session, size: Size(width: width, height: height))
-        model.pin(.rows)
+        model.state.pin(.rows)
         return model
     }
 
@@ -32,7 +35,7 @@ struct NodeDetailsTests {
         #expect(lines[0].hasPrefix("Now: The write x=1 is not committed yet. It has 1 of 5"))
         for node in model.world.nodes.map(\.id) {
             let page = NodeDetailFormatter(model.l10n).page(
-                of: model.facts(of: node), telling: NodeField.rowFields)
+                of: model.state.facts(of: node), telling: NodeField.rowFields)
             let line = try #require(lines.first { $0.hasPrefix("Node \(node).") })
             var rest = line[...]
             for fact in page.lines {
@@ -71,7 +74,9 @@ struct NodeDetailsTests {
     func story() {
         var model = model(
             NodeDetailsTests.proposed + "\npropose leader put y 2\npropose leader put z 3")
-        func rows() -> [String] { model.story.rows.map { model.viewModel(of: $0).sentence } }
+        func rows() -> [String] {
+            model.state.story.rows.map { model.state.viewModel(of: $0).sentence }
+        }
         #expect(
             rows().filter { $0.contains(/a client/) }
                 == ["a client asks n3 to set x to 1", "a client sends 2 commands to n3"])
@@ -85,8 +90,8 @@ struct NodeDetailsTests {
             "cluster nodes=3 seed=3 gc-limit=4 gc-tick=20ms\ncampaign n1\nrun until leader == n1\n"
                 + "isolate n3\nworkload clients=3 puts=100%\nrun 900ms\nworkload off\nheal\n"
                 + "run until transfers == 1 within 900ms\nrun 5ms")
-        let told = model.story.rows.filter { $0.level == .story }
-            .map { model.viewModel(of: $0).sentence }.filter {
+        let told = model.state.story.rows.filter { $0.level == .story }
+            .map { model.state.viewModel(of: $0).sentence }.filter {
                 $0.contains(/sends n3 its snapshot/)
             }
         #expect(told.count == 1)
@@ -116,14 +121,14 @@ struct NodeDetailsTests {
     func symbols() throws {
         var model = model(NodeDetailsTests.proposed, 120, 40)
         func legend() throws -> String {
-            screen(of: model).text(in: try #require(model.layout).viewNames)
+            screen(of: model).text(in: try #require(model.state.layout).viewNames)
         }
         func help() -> String {
             var model = model
             press("?", on: &model)
             return screen(of: model).text
         }
-        model.pause()
+        model.state.pause()
         #expect(try legend().contains("in memory"))
         #expect(help().contains("a crash would lose"))
         model.perform("run 200ms")

@@ -3,6 +3,9 @@ import TerminalUI
 import TestSupport
 import Testing
 
+@testable import Controls
+@testable import Panes
+@testable import UIState
 @testable import Visualizer
 
 /// Unchanged panes are not redrawn, and that must never affect what a frame shows.
@@ -37,8 +40,8 @@ struct PaneCacheTests {
             }
         model.glyphs = scene == .ascii ? .ascii : .unicode
         model.handle(.resize(Size(width: 120, height: 40)))
-        if scene == .hall { model.pin(.hall) }
-        if scene == .rows || scene == .wide { model.pin(.rows) }
+        if scene == .hall { model.state.pin(.hall) }
+        if scene == .rows || scene == .wide { model.state.pin(.rows) }
         if scene == .wide { model.handle(.resize(Size(width: 200, height: 60))) }
         if scene == .low {
             // A one-row history, with a mark above a row that the filter hides.
@@ -64,7 +67,7 @@ struct PaneCacheTests {
         for (count, key) in keys.enumerated() {
             if let key { model.handle(key) }
             model.elapse(microseconds: 20_000)
-            model.scanBranch()
+            model.state.scanBranch()
             _ = model.takeRecordingChunks()
             let frame = frame(model, &panes)
             kept += frame.new.isEmpty ? 1 : 0
@@ -82,7 +85,7 @@ struct PaneCacheTests {
     func fewPlaces() {
         var model = ActionFixture.model(ActionFixture.proposed, nodes: 5)
         model.playback.isPlaying = false
-        model.pin(.rows)
+        model.state.pin(.rows)
         model.handle(.resize(Size(width: 200, height: 60)))
         var panes = PaneCache()
         func new(after key: String) -> Set<PaneName> {

@@ -2,6 +2,9 @@ import RaftSim
 import TerminalUI
 import Testing
 
+@testable import Controls
+@testable import Panes
+@testable import UIState
 @testable import Visualizer
 
 @Suite("The rows in free play")
@@ -44,13 +47,13 @@ struct RowPlanTests {
     @Test("History stays in place, also at the first partition", arguments: [(80, 24), (120, 40)])
     func steadyBorders(width: Int, height: Int) throws {
         var model = modelAfter("", size: Size(width: width, height: height), layout: .rows)
-        #expect(model.layout?.rect(of: .time) == nil)
+        #expect(model.state.layout?.rect(of: .time) == nil)
         press("s", on: &model)
-        let history = try #require(model.layout?.rect(of: .history))
+        let history = try #require(model.state.layout?.rect(of: .history))
         for keys in [":run 100ms\n", "p\n", "2", "x", "|12\n"] {
             press(keys, on: &model)
-            #expect(model.layout?.rect(of: .history) == history)
-            #expect(model.layout?.rect(of: .time) != nil)
+            #expect(model.state.layout?.rect(of: .history) == history)
+            #expect(model.state.layout?.rect(of: .time) != nil)
         }
     }
 }

@@ -4,6 +4,9 @@ import TerminalUI
 import TestSupport
 import Testing
 
+@testable import Controls
+@testable import Panes
+@testable import UIState
 @testable import Visualizer
 
 /// Text stays complete and visible at every screen size.
@@ -28,7 +31,7 @@ struct ScreenSpaceTests {
         press(" ", on: &model)
         model.setUp(Self.splitVote)
         model.size = Size(width: width, height: height)
-        model.pause()
+        model.state.pause()
         // Dismiss the notice of the last command.
         press("z", on: &model)
         press("z", on: &model)
@@ -43,7 +46,7 @@ struct ScreenSpaceTests {
     @Test("no sentence about an election is truncated at 120x40")
     func sentences() {
         var model = model(120, 40)
-        model.pin(.rows)
+        model.state.pin(.rows)
         model.selection.focus(on: .history, in: model.world)
         model.selection.isZoomed = true
         let told = rows(model).filter { $0.contains("─RequestVote─") || $0.contains("─vote") }
@@ -55,10 +58,10 @@ struct ScreenSpaceTests {
     @Test("simultaneous link commands share one row that counts them")
     func links() {
         let model = model(120, 40)
-        let first = model.story.rows[0]
-        #expect(model.headline(of: first) == "4 links change in speed or reliability")
+        let first = model.state.story.rows[0]
+        #expect(model.state.headline(of: first) == "4 links change in speed or reliability")
         #expect(first.events.count == 8)
-        #expect(model.headline(of: model.story.rows[1]).contains("n1"))
+        #expect(model.state.headline(of: model.state.story.rows[1]).contains("n1"))
     }
 
     @Test("each cut and each heal gets one row")
@@ -68,7 +71,7 @@ struct ScreenSpaceTests {
         for line in ["cut n1 n2", "heal n1 n2", "cut n1 n2", "run 1ms", "cut n1 n3"] {
             model.setUp(line)
         }
-        let told = model.story.rows.map { model.headline(of: $0) }
+        let told = model.state.story.rows.map { model.state.headline(of: $0) }
         #expect(
             told == [
                 "the links between n1 and n2 are cut", "the links between n1 and n2 are restored",
@@ -126,7 +129,7 @@ struct ScreenSpaceTests {
     @Test("in ASCII, the hall layout uses plain text instead of half blocks")
     func asciiHall() {
         var model = model(120, 40)
-        model.pin(.hall)
+        model.state.pin(.hall)
         let text = screen(of: model, glyphs: .ascii).text.split(separator: "\n").dropLast()
             .joined(separator: "\n")
         #expect(text.contains("LEADER") && text.contains("n4") && !text.contains("?"))
@@ -136,10 +139,10 @@ struct ScreenSpaceTests {
         "in the hall layout, the cursor and clicks map to a node's rows", arguments: [20, 40, 60])
     func pointing(height: Int) throws {
         var model = model(height == 20 ? 80 : 120, height)
-        model.pin(.hall)
+        model.state.pin(.hall)
         model.selection.focus = .nodes
         for number in 1...4 {
-            model.selectedNode = NodeID(number)
+            model.state.selectedNode = NodeID(number)
             let point = try #require(RootView(model).cursor(in: Rect(model.size)))
             #expect(RootView(model).target(at: point) == .cluster(.node(NodeID(number))))
         }
@@ -166,7 +169,7 @@ struct ScreenSpaceTests {
         #expect(!rows(model).contains { $0.contains("LEADER") } && rows(model)[2].contains(" 1"))
         #expect(rows(model).count { $0.contains("t1 noop") } >= 5)
         model.handle(.tab)
-        #expect(model.layout?.slots.map(\.pane) == [.history])
+        #expect(model.state.layout?.slots.map(\.pane) == [.history])
     }
 
     // MARK: Overlays

@@ -4,6 +4,9 @@ import SideViews
 import TerminalUI
 import Testing
 
+@testable import Controls
+@testable import Panes
+@testable import UIState
 @testable import Visualizer
 
 @Suite("The frame holds still")
@@ -14,7 +17,7 @@ struct StillFrameTests {
         var model: Model = modelAfter(
             "cluster nodes=\(nodes) seed=11\ncampaign n1\nrun 100ms\n\(script)",
             size: Size(width: width, height: height), layout: .rows)
-        model.clearNotice()
+        model.state.clearNotice()
         return model
     }
 
@@ -57,7 +60,7 @@ struct StillFrameTests {
         for script in ["", "partition n1 | n2 n3"] {
             var model: Model = cluster(script, nodes: nodes, size.width, size.height)
             for preset in [Arrangement.rows, .panes] {
-                model.pin(preset)
+                model.state.pin(preset)
                 #expect(try cardRows(withEachPaneOf: model) == [cardRows(of: model)], "\(preset)")
             }
         }
@@ -78,7 +81,7 @@ struct StillFrameTests {
     func ready(width: Int, height: Int) throws {
         var model: Model = cluster("", width, height)
         model.selection.show(side: .loop)
-        let pane = try #require(model.layout?.rect(of: .messages))
+        let pane = try #require(model.state.layout?.rect(of: .messages))
         let diagram = try #require(SideView.loop.diagramSize(in: model.world))
         #expect(pane.height >= diagram.height)
         #expect(pane.width >= diagram.width)
@@ -88,7 +91,7 @@ struct StillFrameTests {
     func actionList(width: Int, height: Int) throws {
         var model: Model = cluster("crash n3", width, height)
         press("=", on: &model)
-        #expect(model.layout?.metrics.shown == 5)
+        #expect(model.state.layout?.metrics.shown == 5)
         expectOnScreen("n1 LEADER", ": crash n3", in: model)
     }
 
@@ -103,15 +106,15 @@ struct StillFrameTests {
         for keys in ["", " ", "r", "rz", "w", "Y", ":say Hello\n"] {
             var model: Model = cluster("run 7ms", width, height)
             press(keys, on: &model)
-            model.clearNotice()
+            model.state.clearNotice()
             models.append(model)
         }
         for model in models {
-            let time: String = model.l10n.time(model.pictured.world.now)
+            let time: String = model.l10n.time(model.state.pictured.world.now)
             let top: String = row(0, of: model)
             #expect(top.hasSuffix(time), "\(top)")
             #expect(top.count == width - (width < 100 ? 1 : 2))
-            let status = try #require(model.layout).status
+            let status = try #require(model.state.layout).status
             #expect(status.y == 0 || !row(status.y, of: model).contains(time))
         }
     }
@@ -143,7 +146,7 @@ struct StillFrameTests {
     @Test("the status line says the speed only while it isn't the usual one")
     func speed() throws {
         var model: Model = cluster("", 80, 24)
-        let y: Int = try #require(model.layout).status.y
+        let y: Int = try #require(model.state.layout).status.y
         #expect(row(y, of: model).hasSuffix("━━━"))
         press(">", on: &model)
         #expect(row(y, of: model).contains("2x the usual speed"))
@@ -155,14 +158,14 @@ struct StillFrameTests {
     func warning(size: (width: Int, height: Int), keys: String) throws {
         var model: Model = cluster("set timeouts=manual", size.width, size.height)
         press(keys, on: &model)
-        #expect(row(try #require(model.layout).status.y, of: model).contains("manual"))
+        #expect(row(try #require(model.state.layout).status.y, of: model).contains("manual"))
     }
 
     @Test("History ends with the next event", arguments: [(80, 23), (80, 24), (120, 36)])
     func nextEvent(width: Int, height: Int) throws {
         var model: Model = cluster("propose n1 put x 1\nrun 1ms", width, height)
         model.updateForecast()
-        let history = try #require(model.inside(of: .history))
+        let history = try #require(model.state.inside(of: .history))
         let last: String? = screen(of: model).text(in: history).split(separator: "\n").last.map(
             String.init)
         #expect(last?.trimmed.hasPrefix("next:  n1 ") == true)

@@ -2,6 +2,9 @@ import RaftSim
 import TerminalUI
 import Testing
 
+@testable import Controls
+@testable import Panes
+@testable import UIState
 @testable import Visualizer
 
 @Suite("The timeline")
@@ -21,18 +24,18 @@ struct TimelineTests {
             crash n3
             run 300ms
             """, size: Size(width: width, height: height))
-        model.pin(.rows)
-        model.clearNotice()
+        model.state.pin(.rows)
+        model.state.clearNotice()
         return model
     }
 
     private func lanes(_ model: Model) throws -> [String] {
-        let rect = try #require(model.layout?.rect(of: .time))
+        let rect = try #require(model.state.layout?.rect(of: .time))
         return screen(of: model).text(in: rect).split(separator: "\n").map(String.init)
     }
 
     private func click(_ text: String, on model: inout Model) throws {
-        let (rect, lanes) = (try #require(model.layout?.rect(of: .time)), try lanes(model))
+        let (rect, lanes) = (try #require(model.state.layout?.rect(of: .time)), try lanes(model))
         let row = try #require(lanes.firstIndex { $0.contains(text) })
         let range = try #require(lanes[row].firstRange(of: text))
         let x = lanes[row].distance(from: lanes[row].startIndex, to: range.lowerBound)
@@ -57,7 +60,7 @@ struct TimelineTests {
     func noLeader() throws {
         var model = modelAfter(
             "cluster nodes=5\ncrash n5\nrun 100ms", size: Size(width: 80, height: 24))
-        model.pin(.rows)
+        model.state.pin(.rows)
         #expect(try lanes(model)[0].contains("no leader"))
         model.perform("run until leader")
         #expect(try !lanes(model)[0].contains("no leader"))
@@ -72,8 +75,8 @@ struct TimelineTests {
         try click("crashed", on: &model)
         #expect(!model.world.nodes[2].isUp)
         try click("◆", on: &model)
-        #expect(model.history.place == model.marksHere[0].place)
-        let rect = try #require(model.layout?.rect(of: .time))
+        #expect(model.history.place == model.state.marksHere[0].place)
+        let rect = try #require(model.state.layout?.rect(of: .time))
         model.handle(.mouse(MouseEvent(.click, at: Point(x: rect.maxX - 1, y: rect.y + 1))))
         #expect(model.history.moves == tip && model.history.tipMoves == tip)
     }
@@ -81,7 +84,7 @@ struct TimelineTests {
     @Test("a mark in an idle cluster is drawn at its own time")
     func idleMark() throws {
         var model = modelAfter("cluster nodes=3\nrun 3s\nmark \"idle\"\nrun 3s")
-        model.pin(.rows)
+        model.state.pin(.rows)
         let rule = try lanes(model)[0]
         let place = rule.distance(from: rule.startIndex, to: try #require(rule.firstIndex(of: "◆")))
         #expect((50...66).contains(place), "\(rule)")
@@ -90,7 +93,7 @@ struct TimelineTests {
     @Test("the future is hidden when the forecast is, and a new branch forgets the old one")
     func future() throws {
         var model = model()
-        model.jump(to: model.marksHere[0])
+        model.jump(to: model.state.marksHere[0])
         #expect(try lanes(model)[3].contains("crashed"))
         model.playback.isForecastShown = false
         #expect(try !lanes(model).joined().contains(/crashed|isolated|term 2/))

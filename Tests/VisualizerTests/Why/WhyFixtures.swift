@@ -3,6 +3,9 @@ import RaftSim
 import TerminalUI
 import TestSupport
 
+@testable import Controls
+@testable import Panes
+@testable import UIState
 @testable import Visualizer
 
 /// Scripts that the tests of several subjects start from.
@@ -69,6 +72,6 @@ func calmModel(_ options: String, _ lines: String) throws -> Model {
 func pageAnswering(_ text: String, _ model: inout Model) -> String {
     for key in ":\(text)" { model.handle(.character(key)) }
     model.handle(.enter)
-    guard let page = model.input.page else { return "" }
+    guard let page = model.modes.page else { return "" }
     return ([page.title] + page.lines).joined(separator: "\n")
 }

@@ -1,7 +1,10 @@
+import Controls
 import Localization
 import Narrators
+import Panes
 import RaftSim
 import TerminalUI
+import UIState
 import Visualizer
 
 /// One frame of an animation: the program's own screen, with the current caption above it.
@@ -68,7 +71,9 @@ struct CaptionedScreen {
         model.handle(.resize(size))
         var buffer = ScreenBuffer(size: size, glyphs: glyphs)
         RootView(model).render(in: buffer.bounds, on: &buffer)
-        guard let caption, captionRows > 0, let area = model.layout?.captions else { return buffer }
+        guard let caption, captionRows > 0, let area = model.state.layout?.captions else {
+            return buffer
+        }
         buffer.fill(area)
         CaptionView.render([caption], in: area, on: &buffer)
         return buffer
@@ -98,7 +103,7 @@ struct CaptionedScreen {
 }
 
 /// A piece of narration, a question or an answer, shown above the screen.
-package typealias ExportCaption = CaptionView.Piece
+package typealias ExportCaption = CaptionPiece
 
 extension ExportCaption {
     /// What a page says, in the order in which an animation shows it.

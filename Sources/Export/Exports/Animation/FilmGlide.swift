@@ -15,9 +15,9 @@ struct FilmGlide {
     /// The glide of a frame; nil if every disc is on its seat.
     /// - Parameter interval: the microseconds between two frames.
     mutating func glide(in model: Model, at time: Int, interval: Int) -> SeatGlide? {
-        let sides: [NodeSet]? = model.ringSides
+        let sides: [NodeSet]? = model.state.ringSides
         if sides != shownSides {
-            running = model.glide(from: shownSides).map { ($0, time - interval) }
+            running = model.state.glide(from: shownSides).map { ($0, time - interval) }
             shownSides = sides
         }
         guard let (glide, start) = running, time - start < SeatGlide.duration else {

@@ -2,6 +2,7 @@ import Localization
 import Narrators
 import RaftSim
 import TerminalUI
+import UIState
 import Visualizer
 
 /// Plays a script as an animation: the frames, captions and marks in real time. The same script
@@ -319,12 +320,12 @@ package struct ScreenAnimation: Sequence, IteratorProtocol {
 
     private mutating func frame(at time: Int) -> ScreenBuffer {
         aimCamera()
-        camera.model.scanWholeBranch()
+        camera.model.state.scanWholeBranch()
         let hasMovedOn: Bool = camera.model.history.stepCount > commandStart.step
         let isRead: Bool = !isPlaying || time - commandStart.time >= Self.commandStay
         if hasMovedOn, isRead { screen.command = "" }
         var picture: Model = camera.picture
-        picture.glide = seats.glide(
+        picture.state.glide = seats.glide(
             in: picture, at: time, interval: 1_000_000 / settings.framesPerSecond)
         return screen.frame(of: picture, settings.glyphs)
     }

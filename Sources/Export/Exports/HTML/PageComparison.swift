@@ -1,3 +1,4 @@
+import Controls
 import Narrators
 import RaftSim
 import Scenes

@@ -1,9 +1,11 @@
+import Controls
 import Debugger
 import Localization
 import Narrators
 import RaftSim
 import Scenes
 import TerminalUI
+import UIState
 import Visualizer
 
 /// The JSON data that a page steps through: the stops, each with its state changes, and the rows of

@@ -1,4 +1,5 @@
 import Narrators
+import Panes
 import RaftSim
 import Scenes
 import TerminalUI

@@ -106,7 +106,11 @@ package struct Packet {
         state = flight.isHeld ? .held : .flying
         let usualStyle: StyleRole = isOutbound ? .roleLeader : .textDim
         style = message.reject ? .messageReplyNo : usualStyle
-        names = flight.fields?.name.map { [$0] } ?? Self.wireNames(of: flight.kind, l10n)
+        let ownName: String? = flight.fields?.name
+        let fullNames: [String] = ownName.map { [$0] } ?? Self.wireNames(of: flight.kind, l10n)
+        let isPlainReply: Bool =
+            ownName == nil && l10n.wording == .paper && Self.request(answeredBy: flight.kind) != nil
+        names = fullNames + (isPlainReply ? [l10n.say("wire.reply")] : [])
         if flights.count > 1 { count = " \(glyphs.times)\(flights.count)" }
         if message.kind == .snapshot || flights.allSatisfy({ $0.completeMessage != nil }) {
             describe(flights, l10n, glyphs)
@@ -115,7 +119,7 @@ package struct Packet {
             style = isYes ? .messageReplyOK : .messageReplyNo
         }
         // Apart from its message, a bare "reply" would not say what it answers.
-        if callNames.isEmpty { callNames = names.filter { $0 != l10n.say("wire.reply") } }
+        if callNames.isEmpty { callNames = fullNames }
         if nicknames.isEmpty { nicknames = Self.nicknames(of: flight, l10n) }
         if meaning == .newerTerm {
             // A reply from a later term refuses its request, whatever else it says.
@@ -252,20 +256,23 @@ package struct Packet {
 
     /// The name of a message on a wire, the longest form first.
     private static func wireNames(of kind: CargoKind, _ l10n: Localizer) -> [String] {
-        let reply = l10n.say("wire.reply")
-        func replies(to request: MessageKind) -> [String] {
-            [l10n.say("wire.replyTo", "request" => l10n.shortName(request)), reply]
-        }
         guard l10n.wording == .paper else { return [MessageFormatter(l10n).name(kind)] }
-        return switch kind {
-        case .message(.heartbeat): l10n.forms("wire.heartbeat")
-        case .message(.appendResponse): replies(to: .append)
-        case .message(.voteResponse): replies(to: .vote)
-        case .message(.preVoteResponse): replies(to: .preVote)
-        case .message(.heartbeatResponse): replies(to: .heartbeat)
-        case .message(.readIndexResponse): replies(to: .readIndex)
-        case .chunkReply: replies(to: .snapshot)
-        default: [MessageFormatter(l10n).shortName(kind)]
+        if let request = request(answeredBy: kind) {
+            return [l10n.say("wire.replyTo", "request" => l10n.shortName(request))]
+        }
+        if case .message(.heartbeat) = kind { return l10n.forms("wire.heartbeat") }
+        return [MessageFormatter(l10n).shortName(kind)]
+    }
+
+    private static func request(answeredBy kind: CargoKind) -> MessageKind? {
+        switch kind {
+        case .message(.appendResponse): .append
+        case .message(.voteResponse): .vote
+        case .message(.preVoteResponse): .preVote
+        case .message(.heartbeatResponse): .heartbeat
+        case .message(.readIndexResponse): .readIndex
+        case .chunkReply: .snapshot
+        default: nil
         }
     }
 }

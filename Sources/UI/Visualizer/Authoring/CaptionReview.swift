@@ -24,7 +24,7 @@ struct CaptionReview {
         }
         guard !own.isEmpty else { return }
         let lineage = sequence(first: branch) { $0.parent.flatMap(model.history.branch) }
-        let versions: [[ScriptPage]] = lineage.map { model.pages(on: $0) }
+        let versions: [[ScriptPage]] = lineage.map { model.state.pages(on: $0) }
         let session = SessionRunner(history: model.history.unlimited(on: branch.id))
         var before = Model(showing: session, size: model.size, glyphs: model.glyphs)
         var after: Model = before
@@ -113,15 +113,6 @@ struct CaptionReview {
             pages.filter { copy(on: $0) != nil }.dropFirst(rank).first
         }
         return earlier.first { copy(on: $0)?.isUnchecked == false }
-    }
-}
-
-extension Model {
-    mutating func go(to page: ScriptPage) {
-        leavePage()
-        travel(to: page.moment)
-        synchronize()
-        if let focus = page.focus { look(at: .focus(focus)) }
     }
 }
 

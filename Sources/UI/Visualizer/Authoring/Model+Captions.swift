@@ -5,29 +5,23 @@ import RaftSim
 
 /// Adds, edits and removes captions, marks and questions, so that each change can be undone.
 extension Model {
-    /// Whether the user has typed a caption or a question, and so has something to publish.
-    package var hasUserCaptions: Bool { !userCaptions.isEmpty }
-
-    /// The same for the cluster that waits while a lesson is open.
+    /// Whether the cluster that waits while a lesson is open has captions by the user.
     package var hasCaptionsBehindLesson: Bool {
-        lessonState.suspended.first?.hasUserCaptions == true
-    }
-
-    var userCaptions: [Narrated] {
-        runner.narration.filter { $0.line == 0 && $0.narration.isCaption }
+        suspended.first?.state.hasUserCaptions == true
     }
 
     /// Runs a typed script line. Unlike in a file, a caption needs no quotes and records what is on
     /// the screen, and a bare `unsay` refers only to the narration at the cursor.
     mutating func performTyped(_ typed: ParsedLine) {
         // A caption needs no quotes at the prompt. With them, it has to be within a line's limits.
-        let parsed = Narration(unquoted: typed.description).map { parse($0.description) } ?? typed
+        let parsed =
+            Narration(unquoted: typed.description).map { state.parse($0.description) } ?? typed
         let text = parsed.description
         guard var line = parsed.scriptLine, case .narration(let narration) = line.command else {
             return perform(parsed)
         }
         if let node = narration.focus?.absentNode(among: world.nodes.count) {
-            return showNotice(
+            return state.showNotice(
                 l10n.say("disabled.thereIsNo", "node" => node), of: text, isError: true)
         }
         if case .unsay(let quoted) = narration, line.moment == nil, !runner.isLastRemovablePending {
@@ -53,41 +47,37 @@ extension Model {
                 && !history.exactPlace.isBefore($0.exactPlace)
         }
         if let focus = last?.narration.focus, last?.place.moves == history.moves {
-            if focusedPage?.focus != focus { look(at: .focus(focus)) }
+            if state.focusedPage?.focus != focus { look(at: .focus(focus)) }
             if last?.later == history.exactPlace.later { return }
         }
-        if let shownFocus { _ = runOrShowError(.narration(.look(.focus(shownFocus)))) }
+        if let shownFocus = state.shownFocus {
+            _ = runOrShowError(.narration(.look(.focus(shownFocus))))
+        }
     }
 
     /// `:move [WORDS]`: moves a caption to the present moment, where it gets the present view.
     mutating func moveCaption(containing words: [String]) -> Bool {
         do throws(Notice) {
-            let old: Narrated = try captionToMove(containing: words.joined(separator: " "))
+            let old: Narrated = try state.captionToMove(containing: words.joined(separator: " "))
             try moveHere(old)
-            let heading: Narrated? = mark(before: history.exactPlace)
+            let heading: Narrated? = state.mark(before: history.exactPlace)
             var notice: String = l10n.say("whatIf.moved")
-            if let name = heading?.narration.removableText, heading != mark(before: old.exactPlace)
+            if let name = heading?.narration.removableText,
+                heading != state.mark(before: old.exactPlace)
             {
                 notice = l10n.say("whatIf.movedUnder", "heading" => name)
             }
-            showNotice(notice, of: "\(old.narration)")
+            state.showNotice(notice, of: "\(old.narration)")
         } catch {
-            showNotice(error)
+            state.showNotice(error)
         }
         return true
     }
 
-    /// The mark whose heading a moment is under.
-    private func mark(before place: ExactPlace) -> Narrated? {
-        runner.narrationHere.last { item in
-            if case .mark = item.narration { !place.isBefore(item.exactPlace) } else { false }
-        }
-    }
-
     /// The caption takes the focus on the screen. If there is none, it keeps its own.
     private mutating func moveHere(_ old: Narrated) throws(Notice) {
-        let ownFocus: PageFocus? = page(with: old)?.focus
-        let focus: PageFocus? = shownFocus ?? ownFocus
+        let ownFocus: PageFocus? = state.page(with: old)?.focus
+        let focus: PageFocus? = state.shownFocus ?? ownFocus
         try replace(old, with: nil)
         if let focus, focus != ownFocus || old.exactPlace != history.exactPlace {
             _ = runOrShowError(.narration(.look(.focus(focus))))
@@ -101,54 +91,20 @@ extension Model {
         }
         let new: Narrated? = runner.narration.last
         playback.jumps.noteChange(from: old, to: new)
-        visitPage(with: new)
-    }
-
-    /// The focus that was typed or turned to at this moment.
-    private var shownFocus: PageFocus? {
-        lessonState.lastFocus.flatMap { $0.place == history.place ? $0.page.focus : nil }
-    }
-
-    /// Whether the author has changed the focus while a caption's page is on the screen.
-    private func hasNewFocus(for caption: Narrated) -> Bool {
-        guard let shownFocus, let page = visitedPage else { return false }
-        return page.captions.last?.order == caption.order && page.focus != shownFocus
-    }
-
-    /// Without a text, that is the selected caption, the one last turned to, the one at this
-    /// moment, or the newest. Stepping back from a caption shows an earlier one, which isn't meant.
-    private func captionToMove(containing text: String) throws(Notice) -> Narrated {
-        let all: [Narrated] = runner.narrationHere.filter { $0.narration.isCaption }
-        guard !text.isEmpty else {
-            let shown: Narrated? = entryToEdit?.narrated
-            let meansShown: Bool =
-                shown?.exactPlace == history.exactPlace || lessonState.presentation != nil
-            let meant: Narrated? =
-                selection.entry?.narrated ?? lessonState.visitedPage?.captions.last
-                ?? (meansShown ? shown : all.max { $0.order < $1.order })
-            if let caption = all.first(where: { $0.order == meant?.order }) { return caption }
-            throw .error(l10n.say("whatIf.moveWhich"))
-        }
-        let found: [Narrated] = all.filter {
-            $0.narration.removableText?.lowercased().containsSubstring(text.lowercased()) == true
-        }
-        guard found.count == 1 else {
-            throw .error(l10n.say("whatIf.moveNeedsOne", "count" => found.count, "text" => text))
-        }
-        return found[0]
+        state.visitPage(with: new)
     }
 
     private mutating func unsay(_ quoted: String?) {
         if quoted == nil,
             let shown = runner.narration.first(where: {
-                $0.order == visitedPage?.captions.last?.order
+                $0.order == state.visitedPage?.captions.last?.order
             })
         {
             return takeBack(shown)
         }
         guard let item = runner.lastRemovable(quoted) else {
             // A caption outside the cursor's past is removed only if `unsay` quotes it.
-            if quoted == nil { return showError(l10n.say("notice.nothingToTakeBack")) }
+            if quoted == nil { return state.showError(l10n.say("notice.nothingToTakeBack")) }
             if let later = runner.narrationHere.last(where: { $0.narration.removableText == quoted }
             ) {
                 return takeBack(later)
@@ -157,7 +113,7 @@ extension Model {
         }
         if quoted != nil || item.place.moves == history.moves { return takeBack(item) }
         let line = Narration.unsay(item.narration.removableText).description
-        showError(
+        state.showError(
             l10n.say(
                 "notice.notSaidHere",
                 "kind" => item.narration.name, "step" => item.step, "line" => line))
@@ -165,14 +121,14 @@ extension Model {
 
     /// Removes a line and puts it in the command history, to be edited and added at its old step.
     private mutating func takeBack(_ item: Narrated) {
-        do { try replace(item, with: nil) } catch { return showNotice(error) }
+        do { try replace(item, with: nil) } catch { return state.showNotice(error) }
         playback.jumps.noteChange(from: item, to: nil)
         let isHere: Bool =
             item.place.moves == history.moves && item.later == history.exactPlace.later
         let line = SessionLine(repeating: item.saying(item.narration), on: history.branch)
         input.commandHistory.append(isHere ? item.narration.description : line.description)
         let result = l10n.say("notice.takenBack", "prompt" => l10n.key(.command))
-        showNotice(result, of: "\(item.narration)")
+        state.showNotice(result, of: "\(item.narration)")
     }
 
     /// - Parameter text: nil removes the line.
@@ -187,11 +143,11 @@ extension Model {
             throw .error(l10n.say(new == nil ? "whatIf.needsAnswer" : "whatIf.needsText"))
         }
         let edited: Narrated? = new.map(item.saying)
-        let takesFocus: Bool = hasNewFocus(for: item)
+        let takesFocus: Bool = state.hasNewFocus(for: item)
         try replace(item, with: edited)
         playback.jumps.noteChange(from: item, to: edited)
         if takesFocus, let edited { try moveHere(edited) }
-        showNotice(
+        state.showNotice(
             new == item.narration
                 ? l10n.say("whatIf.confirmed")
                 : l10n.say(new == nil ? "whatIf.removed" : "whatIf.edited"),
@@ -202,9 +158,9 @@ extension Model {
     mutating func revert(_ line: Narrated?, to other: Narrated?) {
         guard let named = other ?? line else { return }
         // A recording has no way to take a title back.
-        if named.narration.isTitle { return showNotice(l10n.say("notice.titleStays")) }
-        do { try replace(line, with: other) } catch { return showNotice(error) }
-        showNotice(
+        if named.narration.isTitle { return state.showNotice(l10n.say("notice.titleStays")) }
+        do { try replace(line, with: other) } catch { return state.showNotice(error) }
+        state.showNotice(
             l10n.say(other == nil ? "whatIf.removed" : "whatIf.restored"), of: "\(named.narration)")
     }
 
@@ -212,9 +168,9 @@ extension Model {
         do { try runner.replace(old, with: new) } catch {
             throw .error(ErrorFormatter(l10n).message(error))
         }
-        let visited: Narrated? = visitedPage?.captions.last
+        let visited: Narrated? = state.visitedPage?.captions.last
         lessonState.followEdit(in: runner.narration)
-        visitPage(with: visited)
+        state.visitPage(with: visited)
         guard let old, selection.entry?.narrated?.order == old.order else { return }
         if let new { selection.entry?.narrated = new } else { selection.entry = nil }
     }

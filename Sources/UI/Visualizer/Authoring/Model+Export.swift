@@ -2,16 +2,16 @@
 /// which it has in memory even if that is not on disk.
 extension Model {
     /// - Returns: false without arguments.
-    mutating func requestExport(_ arguments: String) -> Bool {
+    package mutating func requestExport(_ arguments: String) -> Bool {
         guard !arguments.allSatisfy({ $0.isWhitespace }) else { return false }
-        pause()
+        state.pause()
         if !preferences.host.hasFiles {
-            showError(l10n.say("host.noExport"))
+            state.showError(l10n.say("host.noExport"))
         } else if runner.isRecorded {
             runner.noteProgress(now: true)
             exportRequest = arguments
         } else {
-            showError(recordingAdvice)
+            state.showError(state.recordingAdvice)
         }
         return true
     }
@@ -21,8 +21,8 @@ extension Model {
 
     package mutating func postponeQuit(warning: String) {
         hasQuit = false
-        pause()
-        showError(warning)
+        state.pause()
+        state.showError(warning)
     }
 
     /// Lends the terminal to a program before the next frame.

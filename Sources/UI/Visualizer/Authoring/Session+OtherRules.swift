@@ -1,6 +1,7 @@
 import Narrators
 import RaftSim
 import TerminalUI
+import UIState
 
 extension Session {
     /// Labels the captions that may be false because this script runs under other rules than it was

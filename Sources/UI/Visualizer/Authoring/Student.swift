@@ -39,13 +39,13 @@ struct Student {
     init(repeating history: History, _ catalog: MessageCatalog) {
         original = history
         model = Model(size: Size(width: 120, height: 40))
-        model.setCatalog(catalog)
+        model.state.setCatalog(catalog)
         model.preferences.newClusterOptions = .ofTerminalSession
         model.playback.isPlaying = false
     }
 
     var moves: Int { model.history.moves }
-    var headline: String { model.shownHeadline(model.l10n).text }
+    var headline: String { model.state.shownHeadline(model.l10n).text }
 
     var hasSameDigest: Bool {
         var end: History = original
@@ -127,7 +127,8 @@ struct Student {
         var ways: [[Press]] = []
         for selection in selections {
             let selected: Model = pressing(selection)
-            for keyed in Self.keyedActions where keyed.command(in: selected)?.name == command.name {
+            for keyed in Self.keyedActions
+            where keyed.intent(in: selected.state).command?.name == command.name {
                 var presses: [Press] = selection
                 presses.append(.key(key(of: keyed)))
                 if keyed == .propose { presses.append(.enter) }

@@ -1,13 +1,14 @@
+import Controls
 import Debugger
 
 /// What a line at the prompt is. It is resolved once, and then run.
-enum TypedLine {
+package enum TypedLine {
     case blank
     /// A step's number, to go there.
     case step(Int)
     case quit
     case help(about: String)
-    case query(PromptQuery, PromptQuery.Arguments)
+    case query(Query, Query.Arguments)
     /// A command of the script language, or of the backend's own.
     case command(ParsedLine)
     case guess(GuessedCommand)
@@ -16,7 +17,7 @@ enum TypedLine {
 
     /// - Parameter text: without leading colons. It may have the names that the screen gives to
     ///   nodes, which are resolved here.
-    init(_ text: String, in model: Model) {
+    package init(_ text: String, in model: Model) {
         let words: [String] = text.split { $0.isWhitespace }.map(String.init)
         guard let word = words.first else {
             self = .blank
@@ -25,7 +26,7 @@ enum TypedLine {
         let arguments = Array(words.dropFirst())
         if let step = Int(text), step >= 0 {
             self = .step(step)
-        } else if let query = PromptQuery.screenQuery(named: word) {
+        } else if let query = Query(rawValue: word) {
             self = .query(query, query.arguments(of: text, model.l10n.nodeNames))
         } else if word == "q" || word == "quit" {
             self = .quit
@@ -37,10 +38,10 @@ enum TypedLine {
     }
 
     private init(command text: String, in model: Model) {
-        let line: ParsedLine = model.parse(model.l10n.nodeNames.resolving(text))
+        let line: ParsedLine = model.state.parse(model.l10n.nodeNames.resolving(text))
         if let guess = GuessedCommand(text, parsed: line, in: model) {
             self = .guess(guess)
-        } else if line.scriptLine != nil || model.backend.check(line.description) == .valid {
+        } else if line.scriptLine != nil || model.state.backend.check(line.description) == .valid {
             self = .command(line)
         } else {
             self = .invalid(line)

@@ -3,9 +3,10 @@ import Narrators
 /// Plays a lesson page by page: each caption gets its reading time, and a question stops it.
 extension Model {
     /// Starts the clock or, on a lesson's page, the lesson.
-    mutating func play() {
+    package mutating func play() {
         player.play()
-        playback.readingTimeLeft = isOnScript && lessonState.presentation?.nextStop != nil ? 0 : nil
+        playback.readingTimeLeft =
+            state.isOnScript && lessonState.presentation?.nextStop != nil ? 0 : nil
     }
 
     /// Lets time pass on a page, and turns it once it has been read.
@@ -13,7 +14,7 @@ extension Model {
     mutating func waitsForReaders(_ microseconds: Int) -> Bool {
         guard let left = playback.readingTimeLeft, lessonState.presentation?.isPlaying != true
         else { return false }
-        guard isOnScript else {
+        guard state.isOnScript else {
             playback.readingTimeLeft = nil
             return false
         }
@@ -30,10 +31,10 @@ extension Model {
             !presentation.isPlaying
         else { return }
         let isAsking: Bool = presentation.question != nil && !presentation.isAnswered
-        guard !isAsking, presentation.nextStop != nil, input.overlay == nil,
+        guard !isAsking, presentation.nextStop != nil, modes.overlay == nil,
             !world.verdict.isStopped
-        else { return pause() }
-        playback.readingTimeLeft = captions.filter { $0.kind != .question }.reduce(0) {
+        else { return state.pause() }
+        playback.readingTimeLeft = state.captions.filter { $0.kind != .question }.reduce(0) {
             $0 + $1.readingTime
         }
         playback.isPlaying = true

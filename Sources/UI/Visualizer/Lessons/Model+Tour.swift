@@ -3,19 +3,14 @@ import Localization
 import Narrators
 import RaftSim
 import TerminalUI
+import UIState
 
 /// Starts, follows and ends the tour.
 extension Model {
-    /// Sets the tour that `:tour` starts. It is read only then, so that the first frame needn't
-    /// wait for it.
-    package mutating func offerTour(_ read: @escaping @Sendable () -> Tour?) {
-        lessonState.readTour = read
-    }
-
     /// Begins the tour, with a cluster of its own.
     package mutating func startTour() {
         guard let readTour = lessonState.readTour, let tour = readTour() else {
-            return showError(l10n.say("tour.thereIsNoTour"))
+            return state.showError(l10n.say("tour.thereIsNoTour"))
         }
         let isFresh = history.moves == 0 && history.branches.count == 1
         let setup = tour.cluster.setup(defaultSeed: ClusterSetup.defaultSeed)
@@ -24,7 +19,7 @@ extension Model {
             if isFresh { _ = runner.takeRecord() }
             let (old, words) = (playback, l10n.wording)
             restart(tour.cluster)
-            prefer(speed: nil, detail: old.detail, words: words)
+            state.prefer(speed: nil, detail: old.detail, words: words)
             playback.tempo = old.tempo
             synchronize()
         }
@@ -32,7 +27,7 @@ extension Model {
         // `restart` may have replaced the model, so set the tour again.
         lessonState.readTour = readTour
         lessonState.tour = tour
-        beginLessonPictures()
+        state.beginLessonPictures()
         playback.isPlaying = false
         beginTourPage(0)
     }
@@ -43,14 +38,14 @@ extension Model {
             world.setup.nodeCount == tour.cluster.nodes
         else { return }
         lessonState.tour = tour
-        beginLessonPictures()
+        state.beginLessonPictures()
         beginTourPage(index)
     }
 
     /// Opened as a lesson, the tour returns to the user's cluster afterward. From the first screen,
     /// there is nothing to return to, so the user keeps the tour's cluster.
     mutating func openTour() {
-        guard !isOpening, let lesson = lessonState.catalog.lessons.first(where: { $0.isTour })
+        guard !state.isOpening, let lesson = lessonState.catalog.lessons.first(where: { $0.isTour })
         else {
             return startTour()
         }
@@ -70,14 +65,14 @@ extension Model {
     }
 
     mutating func endTour() {
-        guard lessonState.tour != nil else { return showError(l10n.say("tour.noTourIsUnder")) }
+        guard lessonState.tour != nil else {
+            return state.showError(l10n.say("tour.noTourIsUnder"))
+        }
         lessonState.tour = nil
-        endTourPictures()
+        state.endTourPictures()
         playback.isForecastShown = true
-        showNotice(l10n.say("tour.theTourIsOver"))
+        state.showNotice(l10n.say("tour.theTourIsOver"))
     }
-
-    var tourProgress: Tour.Progress? { lessonState.tour?.progress(of: player) }
 
     /// Turns the page if the user has done what it asks for, and hides it if they have strayed.
     mutating func followTour() {
@@ -94,14 +89,16 @@ extension Model {
         // After the last page, there is nothing to return to.
         guard isLeft, tour.isAtEnd else { return }
         lessonState.tour = nil
-        endTourPictures()
+        state.endTourPictures()
     }
 
     /// Goes to the next or the previous page or, if the user has strayed, back to the current one.
     /// The script's own commands lead there, on a new branch.
     mutating func turnTourPage(forward: Bool) {
-        guard let tour = lessonState.tour else { return showError(l10n.say("tour.noTourIsUnder")) }
-        let change: Int = tourProgress == .strayed ? 0 : forward ? 1 : -1
+        guard let tour = lessonState.tour else {
+            return state.showError(l10n.say("tour.noTourIsUnder"))
+        }
+        let change: Int = state.tourProgress == .strayed ? 0 : forward ? 1 : -1
         let index: Int = max(0, tour.stepIndex + change)
         guard index < tour.steps.count else { return endTour() }
         playback.jumps.leave(history.exactPlace)
@@ -113,7 +110,7 @@ extension Model {
         let hasArrived: Bool = tour.steps[..<index].allSatisfy { replay($0) }
         lessonState.tour = tour
         guard hasArrived else { return }
-        resetView()
+        state.resetView()
         player.halt(l10n)
         if index > 0, tour.steps[index - 1].onlyAction == .why { dispatch(.why) }
         beginTourPage(index)
@@ -140,69 +137,17 @@ extension Model {
         }
         lessonState.tourBranch = history.current
         playback.isForecastShown = false
-        (selectedNode, selection.isZoomed) = (nil, false)
-        clearNotice()
+        (state.selectedNode, selection.isZoomed) = (nil, false)
+        state.clearNotice()
     }
 
     /// Counts a key for the current page, before its action is performed.
     mutating func noteTourKey(_ action: Action) {
-        guard let step = lessonState.tour?.step, tourProgress != .strayed else { return }
+        guard let step = lessonState.tour?.step, state.tourProgress != .strayed else { return }
         lessonState.tour?.note(action)
         // Why may cover the table, where the page's action takes effect.
         if step.actions.first == action, action.row.group == .cluster, selection.focus == .why {
-            resetView()
+            state.resetView()
         }
-    }
-
-    /// The page's headline, while its claim holds.
-    var tourTitle: String? {
-        guard let tour = lessonState.shownTour, tour.holds(tour.step.condition, player)
-        else { return nil }
-        return tour.step.title
-    }
-
-    /// What the tour says now.
-    func text(of tour: Tour) -> TourText {
-        func key(_ action: Action) -> String { "[\(l10n.key(action))]" }
-        let instruction: String = Tour.replacingKeys(tour.step.instruction, key)
-        let (note, play) = (tour.step.note, key(.playOrPause))
-        switch tour.progress(of: player) {
-        case .strayed where tour.isLeft:
-            let page: Int = tour.stepIndex + 1
-            return TourText(
-                instruction: l10n.say("tour.goOn", "key" => key(.nextStop), "page" => page))
-        case .waiting where playback.isPlaying:
-            return TourText(note: note, instruction: l10n.say("tour.plays"))
-        case .waiting where tour.step.actions.contains(.tick):
-            let keys: String = l10n.say("tour.ticks", "tick" => key(.tick), "play" => play)
-            return TourText(note: note, instruction: keys)
-        case .waiting where !tour.step.commands.isEmpty:
-            return TourText(note: note, instruction: l10n.say("tour.needsPlay", "play" => play))
-        case .asked, .waiting, .done, .strayed: break
-        }
-        if tour.isAtEnd {
-            return TourText(
-                title: l10n.say("tour.end"), claim: recordingAdvice, instruction: instruction)
-        }
-        // While the user steps through a page, the headline tells each step.
-        let hasBegun: Bool = tour.step.commands.isEmpty && tour.hasMovedOn(in: history)
-        guard let title = tourTitle, !hasBegun else {
-            return TourText(note: note, instruction: instruction)
-        }
-        return TourText(title: title, claim: tour.step.claim, instruction: instruction)
-    }
-
-    /// How to return to a tour that was left, for linear mode.
-    var wayBackToTour: [CaptionView.Piece] {
-        guard let tour = lessonState.tour, tour.isLeft else { return [] }
-        return text(of: tour).pieces
-    }
-
-    /// The keys that the page asks for, and those that lead out of the tour.
-    var tourHints: [Action]? {
-        guard let tour = lessonState.shownTour else { return nil }
-        let usesClock: Bool = tour.step.goal != nil || playback.isPlaying
-        let own: [Action] = tour.step.actions + (usesClock ? [.playOrPause] : [])
-        return (own + [.back, .help] + (tour.isAtEnd ? [] : [.nextStop]) + [.quit]).uniqued()
     }
 }

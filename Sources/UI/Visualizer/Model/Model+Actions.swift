@@ -1,7 +1,9 @@
+import Controls
 import Localization
 import Narrators
 import RaftSim
 import TerminalUI
+import UIState
 
 /// Routes each action to the part that performs it.
 extension Model {
@@ -9,22 +11,22 @@ extension Model {
     package mutating func trigger(_ action: Action) {
         defer { input.chosenNode = action.selectedNode }
         if source?.perform(action, in: &self) == true { return }
-        if let reason = action.disabledReason(in: self) {
-            let name: String = ActionFormatter(l10n).hint(action, ofMessages: isAmongMessages)
-            return showError("\(name): \(reason)")
+        if let reason = action.disabledReason(in: state) {
+            let name: String = ActionFormatter(l10n).hint(action, ofMessages: state.isAmongMessages)
+            return state.showError("\(name): \(reason)")
         }
         update(action)
     }
 
     /// Performs an action on the node that the user chose for it.
-    mutating func trigger(_ action: Action, at node: NodeID) {
-        (selectedNode, input.chosenNode) = (node, node)
+    package mutating func trigger(_ action: Action, at node: NodeID) {
+        (state.selectedNode, input.chosenNode) = (node, node)
         trigger(action)
     }
 
     /// Performs an action without checking whether it is enabled.
     package mutating func update(_ action: Action) {
-        if action.lacksNode(in: self) { return open(Prompt(.node(action))) }
+        if case .askForNode = action.intent(in: state) { return open(Prompt(.node(action))) }
         noteTourKey(action)
         dispatch(action)
         synchronize()
@@ -43,7 +45,7 @@ extension Model {
         case .playOrPause: playOrPause()
         case .slower, .faster: changeSpeed(isFaster: action == .faster)
         case .stepForward, .stepBack: step(forward: action == .stepForward)
-        case .nodeForward, .nodeBack: step(forward: action == .nodeForward, at: target)
+        case .nodeForward, .nodeBack: step(forward: action == .nodeForward, at: state.target)
         case .storyForward, .storyBack: continueStory(forward: action == .storyForward)
         case .tick, .tickBack: tick(forward: action == .tick)
         case .goStart: jump(toMove: 0, clock: .start)
@@ -59,33 +61,34 @@ extension Model {
         case .nameBranch:
             open(Prompt(.rename(history.branch.name), suggestion: history.branch.name))
         case .whatIf: listEntries()
-        case .remove: if let entry = selectedEntry { change(entry, to: nil) }
-        case .edit, .insert: askForChange(of: action == .edit ? entryToEdit : nil)
-        case .moveEarlier: if let entry = selectedEntry { move(entry, .earlier) }
-        case .moveLater: if let entry = selectedEntry { move(entry, .later) }
+        case .remove: if let entry = state.selectedEntry { change(entry, to: nil) }
+        case .edit, .insert: askForChange(of: action == .edit ? state.entryToEdit : nil)
+        case .moveEarlier: if let entry = state.selectedEntry { move(entry, .earlier) }
+        case .moveLater: if let entry = state.selectedEntry { move(entry, .later) }
 
         case .propose:
-            if let node = proposalTarget { open(Prompt(.propose(node), suggestion: nextProposal)) }
-        case .proposeTen: if let node = proposalTarget { proposeTen(at: node) }
+            if let node = state.proposalTarget {
+                open(Prompt(.propose(node), suggestion: state.nextProposal))
+            }
+        case .proposeTen: if let node = state.proposalTarget { proposeTen(at: node) }
         case .partition: open(Prompt(.partition([])))
         case .members: askForMembershipChange()
         case .alignTimers: alignTimers()
         case .addNode: addNode()
-        case .deliver where lacksChoice: startChoosing()
         case .fault, .undo, .deliver, .duplicate, .campaign, .freeze, .thaw, .isolate, .healAll,
             .transfer, .spreadTimers, .overrule, .beat:
-            if let command = action.command(in: self) { performAimed(command) }
+            perform(action.intent(in: state))
 
         case .select1, .select2, .select3, .select4, .select5, .select6, .select7, .select8,
             .select9:
-            selectedNode = action.selectedNode
-        case .selectLeader: (selectedNode, selection.isLeaderChosen) = (world.leader, true)
+            state.selectedNode = action.selectedNode
+        case .selectLeader: (state.selectedNode, selection.isLeaderChosen) = (world.leader, true)
         case .nextPane, .previousPane: moveFocus(by: action == .nextPane ? 1 : -1)
         case .nextView, .previousView: cycleSideView(by: action == .nextView ? 1 : -1)
         case .zoom: selection.isZoomed.toggle()
         case .picture: switchPicture()
         case .up, .down, .pageUp, .pageDown, .halfPageUp, .halfPageDown: moveVertically(action)
-        case .left, .right: moveInLog(by: action == .left ? -1 : 1)
+        case .left, .right: state.moveInLog(by: action == .left ? -1 : 1)
         case .logStart: selection.toggleLogStart(in: world)
         case .filter: askForFilter()
         case .copy: copyFocusedPane()
@@ -96,12 +99,12 @@ extension Model {
         case .search: open(Prompt(.search))
         case .searchNext, .searchPrevious: findNext(forward: action == .searchNext)
 
-        case .branchTree: open(BranchTree(in: self))
-        case .help: open(HelpOverlay(in: self))
-        case .lessons: open(LessonList(in: self))
+        case .branchTree: open(BranchTree(in: state))
+        case .help: open(HelpOverlay(in: state))
+        case .lessons: open(LessonList(in: state))
         case .tour: if lessonState.tour == nil { openTour() } else { goToNextStop() }
-        case .menu: open(MenuOverlay(in: self))
-        case .theme: open(ThemePicker(in: self))
+        case .menu: open(MenuOverlay(in: state))
+        case .theme: open(ThemePicker(in: state))
 
         case .command: open(Prompt(.command))
         case .rebuild: backend.requestBuild(in: &self)
@@ -119,7 +122,15 @@ extension Model {
         }
     }
 
-    mutating func perform(_ item: MenuItem) {
+    private mutating func perform(_ intent: KeyIntent) {
+        switch intent {
+        case .run(let command): performAimed(command)
+        case .chooseMessage: state.startChoosing()
+        case .askForNode, .lacksMessage, .impossible, .other: break
+        }
+    }
+
+    package mutating func perform(_ item: MenuItem) {
         switch item.effect {
         case .action(let action): update(action)
         case .command(let command): performAimed(command)
@@ -142,21 +153,21 @@ extension Model {
         case .view(let view): showNamedView(view)
         case .moment(let moves, let time):
             jump(toMove: moves, clock: time)
-            showPosition()
-        case .cluster(.node(let node)): (selectedNode, input.chosenNode) = (node, node)
+            state.showPosition()
+        case .cluster(.node(let node)): (state.selectedNode, input.chosenNode) = (node, node)
         case .cluster(.entry(let node, let index)):
             selection.focus = .log
-            selectedNode = node
+            state.selectedNode = node
             selection.logCursor = index
         case .cluster(.ballot(let node, let campaign)):
-            selectedNode = node
+            state.selectedNode = node
             selection.select(campaign: campaign)
         case .cluster(.message(let number)):
             selection.focus = .messages
             selection.message = number
         case .row(let row):
             selection.focus = .history
-            selectedRow = row
+            state.selectedRow = row
         case .pastEntry(let entry):
             selection.focus = .history
             select(entry)
@@ -164,7 +175,9 @@ extension Model {
     }
 
     mutating func requestSuspension() {
-        if let reason = preferences.host.refusal(of: .suspend, l10n) { return showError(reason) }
+        if let reason = preferences.host.refusal(of: .suspend, l10n) {
+            return state.showError(reason)
+        }
         wantsSuspend = true
     }
 
@@ -173,10 +186,10 @@ extension Model {
         if preferences.hasFullLegend {
             preferences.hasFullLegend = false
             preferences.showsHints = false
-            showNotice(l10n.say("notice.hintsOff", "key" => l10n.key(.hints)))
+            state.showNotice(l10n.say("notice.hintsOff", "key" => l10n.key(.hints)))
         } else if preferences.showsHints {
             preferences.hasFullLegend = true
-            showNotice(l10n.say("notice.fullLegend", "key" => l10n.key(.hints)))
+            state.showNotice(l10n.say("notice.fullLegend", "key" => l10n.key(.hints)))
         } else {
             preferences.showsHints = true
         }
@@ -185,27 +198,28 @@ extension Model {
     /// While mouse capture is off, the terminal can select text.
     private mutating func toggleMouse() {
         preferences.usesMouse?.toggle()
-        showNotice(l10n.say(preferences.usesMouse == true ? "notice.mouseOn" : "notice.mouseOff"))
+        state.showNotice(
+            l10n.say(preferences.usesMouse == true ? "notice.mouseOn" : "notice.mouseOff"))
     }
 
     /// Backs out one level, innermost first.
     private mutating func stepOut() {
-        if stepOutOfCause() || returnFromAnswer() { return }
-        if hasChosenNode || hasInterruptedChoice { return startChoosing() }
+        if state.stepOutOfCause() || state.returnFromAnswer() { return }
+        if state.hasChosenNode || state.hasInterruptedChoice { return state.startChoosing() }
         // This escape was meant to deselect the node, and not to close the list.
-        if input.returnedToMessages.take() == history.place, isChoosing { return }
+        if input.returnedToMessages.take() == history.place, state.isChoosing { return }
         if selection.stepOut() { return }
-        if !filter.isEmpty {
-            filter = HistoryFilter()
+        if !state.filter.isEmpty {
+            state.filter = HistoryFilter()
         } else if !input.search.isEmpty {
             input.search = ""
-        } else if selectedNode != nil {
-            selectedNode = nil
+        } else if state.selectedNode != nil {
+            state.selectedNode = nil
         } else {
             let endsTour: Bool = lessonState.tour != nil
             if endsTour { endTour() }
-            if canLeaveLesson { leaveLesson() }
-            if endsTour { showNotice(l10n.say("tour.theTourIsOver")) }
+            if state.canLeaveLesson { leaveLesson() }
+            if endsTour { state.showNotice(l10n.say("tour.theTourIsOver")) }
         }
     }
 }

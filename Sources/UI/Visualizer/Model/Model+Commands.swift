@@ -1,11 +1,13 @@
+import Controls
 import Debugger
 import Localization
 import Narrators
 import RaftSim
 import RaftTrials
 import TerminalUI
+import UIState
 
-/// Runs typed lines: script commands, queries and searches.
+/// Runs typed lines: script commands and queries.
 extension Model {
     /// Acts on what the user has entered at a prompt.
     mutating func accept(_ prompt: Prompt) {
@@ -13,7 +15,7 @@ extension Model {
         switch prompt.kind {
         case .command:
             let isMistyped: Bool = acceptLines(text)
-            if prompt.keepsTypo, isMistyped, input.prompt == nil {
+            if prompt.keepsTypo, isMistyped, modes.prompt == nil {
                 var kept: Prompt = prompt
                 kept.isRejected = true
                 open(kept)
@@ -30,13 +32,13 @@ extension Model {
         case .edit(let entry): change(entry, to: text)
         case .node: break
         case .mark: setMark(text)
-        case .filter: filter(by: l10n.nodeNames.resolving(text, as: .words))
+        case .filter: state.setFilter(to: l10n.nodeNames.resolving(text, as: .words))
         case .goToMark: if !text.isEmpty { goToMark(text) }
         case .rename(let name): rename(name, to: text)
         case .partition(let side):
             let rest = NodeSet(first: world.nodes.count).subtracting(side)
             guard !side.isEmpty, !rest.isEmpty else {
-                return showError(l10n.say("notice.partitionNeedsBoth"))
+                return state.showError(l10n.say("notice.partitionNeedsBoth"))
             }
             perform(.partition([NodeSetReference(side), NodeSetReference(rest)]))
         }
@@ -68,10 +70,10 @@ extension Model {
                 return isMistyped
             }
             rest = rest.dropFirst()
-            if hasQuit || input.overlay != nil || input.prompt != nil { break }
+            if hasQuit || modes.overlay != nil || modes.prompt != nil { break }
         }
         // If a line has opened a page, the others wait in the prompt while the user reads it.
-        if !rest.isEmpty, !hasQuit, input.prompt == nil {
+        if !rest.isEmpty, !hasQuit, modes.prompt == nil {
             open(Prompt(.command, text: rest.joined(separator: "\n")))
         }
         return false
@@ -91,9 +93,9 @@ extension Model {
         case .help(let subject): showHelp(about: subject)
         case .query(let query, let arguments):
             // A query's other errors are answers, such as that a node is still the leader.
-            guard query.show?(&self, arguments) == false else { break }
+            guard !run(query, arguments) else { break }
             let example = l10n.nodeNames.displaying(query.example, as: .words)
-            showNotice(
+            state.showNotice(
                 l10n.say("notice.expectedUsage", "usage" => query.usage, "example" => example),
                 of: text, isError: true)
             return !arguments.words.isEmpty
@@ -112,34 +114,30 @@ extension Model {
 
     // MARK: Script commands
 
-    func parse(_ text: String) -> ParsedLine {
-        ParsedLine(parsing: text, isAttached: world.source.isAttached, isTyped: true)
-    }
-
     /// Runs a line, and reports the result.
     /// - Parameter echo: what the notice calls the line.
-    mutating func perform(_ line: ParsedLine, echo: String? = nil) {
+    package mutating func perform(_ line: ParsedLine, echo: String? = nil) {
         if let text = line.text, backend.perform(text, in: &self) { return }
         let (branch, parent) = (history.current, history.branch.name)
         let (options, requestCount) = (world.options, world.requests.count)
         let echo = echo ?? l10n.nodeNames.displaying(line.description)
         let delivery = OrderedDelivery(line.script, in: world)
         let (oldStop, origin) = (runner.stopCondition, history.moves)
-        let selecting = MessageSelectionChange(by: line.script, in: self)
-        var watch: ConditionWatch? = watch(during: line.script)
-        guard let outcome = player.run(line, with: commands) else { return }
-        moveOn(after: selecting)
-        if options.pace != .manual, isClockStoppedAtTip, line.script?.name == "set" {
-            startChoosing()
+        let selecting = MessageSelectionChange(by: line.script, in: state)
+        var watch: ConditionWatch? = state.watch(during: line.script)
+        guard let outcome = player.run(line, with: state.commands) else { return }
+        state.moveOn(after: selecting)
+        if options.pace != .manual, state.isClockStoppedAtTip, line.script?.name == "set" {
+            state.startChoosing()
         }
         if world.requests.count > requestCount, case .propose = line.script {
-            why.request = world.requests.count
+            state.why.request = world.requests.count
         }
-        applyOptions(changedFrom: options)
+        state.applyOptions(changedFrom: options)
         // Playback would replace the headline before it is read.
-        if isClockStoppedAtTip || history.moves > origin && world.handDelivery != nil {
-            pause()
-            selectedRow = nil
+        if state.isClockStoppedAtTip || history.moves > origin && world.handDelivery != nil {
+            state.pause()
+            state.selectedRow = nil
         }
         // Naming the speed that is already set undoes the speed keys.
         if case .set(let settings) = line.script, settings.contains(where: { $0.name == "speed" }) {
@@ -152,15 +150,15 @@ extension Model {
             confirm(line, text: echo, branchedFrom: history.current > branch ? parent : nil)
             if let detail { extendNotice(with: detail, after: echo) }
         case .advanced(let stop):
-            pause()
+            state.pause()
             if let stop { show(stop) }
         case .newCluster(let plan): restart(typed: plan)
-        case .refused(let reason): showNotice(reason, of: echo, isError: true)
+        case .refused(let reason): state.showNotice(reason, of: echo, isError: true)
         case .failed(let message):
-            if case .runUntil? = line.script, isClockStoppedAtTip, !world.verdict.isStopped {
-                showNotice(NoStop.nothingLeft)
+            if case .runUntil? = line.script, state.isClockStoppedAtTip, !world.verdict.isStopped {
+                state.showNotice(NoStop.nothingLeft)
             } else {
-                showError(message)
+                state.showError(message)
             }
         }
         if let oldStop, history.moves > origin, watch?.fires(in: world) == true {
@@ -184,7 +182,7 @@ extension Model {
     /// Runs the command of a key or a menu item. If the user meant the leader rather than a
     /// particular node, the recording says `leader`.
     mutating func performAimed(_ command: Command) {
-        let isChosenByRole = selectedNode == nil || selection.isLeaderChosen
+        let isChosenByRole = state.selectedNode == nil || selection.isLeaderChosen
         var aimed = command
         if let leader = world.leader, isChosenByRole || command.isMeantForLeader {
             aimed = command.aimed(atLeader: leader)
@@ -194,19 +192,19 @@ extension Model {
 
     /// Proposes what the user typed. It stays text, because attached code takes any words.
     @discardableResult
-    mutating func propose(_ typed: String, at node: NodeID) -> ParsedLine {
+    package mutating func propose(_ typed: String, at node: NodeID) -> ParsedLine {
         let target: NodeReference = node == world.leader ? .leader : .node(node)
-        let line = parse("propose \(target) \(typed)")
+        let line = state.parse("propose \(target) \(typed)")
         perform(line, echo: "propose \(l10n.name(node)) \(typed)")
         return line
     }
 
-    private mutating func restart(typed plan: ClusterPlan) {
+    package mutating func restart(typed plan: ClusterPlan) {
         var plan = plan
         do {
             if !plan.namesRules, let rules = preferences.rules { try plan.adopt(rules) }
         } catch {
-            return showError(ErrorFormatter(l10n).message(error))
+            return state.showError(ErrorFormatter(l10n).message(error))
         }
         plan.adopt(defaults: preferences.newClusterOptions.ofNewCluster(under: plan.options.rules))
         restart(plan)
@@ -215,16 +213,18 @@ extension Model {
     /// Runs a command without confirming it, and returns whether it succeeded.
     mutating func runOrShowError(_ command: Command) -> Bool {
         guard let failure = runner.run(SessionLine(command)).failure else { return true }
-        showError(ErrorFormatter(l10n).message(failure))
+        state.showError(ErrorFormatter(l10n).message(failure))
         return false
     }
 
     /// Adds to the confirmation of a line, which is just its echo unless it has started a branch.
     private mutating func extendNotice(with detail: String, after echo: String) {
-        if let text = input.notice?.text, text != echo { return showNotice("\(text); \(detail)") }
+        if let text = input.notice?.text, text != echo {
+            return state.showNotice("\(text); \(detail)")
+        }
         // A long detail takes several rows anyway, so cutting the echo for it would gain nothing.
         guard TextMetrics.width(detail, glyphs: glyphs) > size.width / 2 else {
-            return showNotice(detail, of: echo)
+            return state.showNotice(detail, of: echo)
         }
         let line: String = TextMetrics.truncated(echo, columns: size.width, glyphs: glyphs)
         input.show(Notice(line + ": " + l10n.typeset(detail)))
@@ -251,190 +251,53 @@ extension Model {
     {
         switch (line?.command, world.leaderOfTimers, world.verdict) {
         case (.narration(.say(let narration)), _, _) where line?.moment == nil:
-            showNotice(.echo(narration))
+            state.showNotice(.echo(narration))
         case (.narration(.look(let target)), _, _) where line?.moment == nil:
             look(at: target)
             input.show(Notice(text))
-        case (.run, _, _) where isClockStoppedAtTip, (.step, _, _) where isClockStoppedAtTip,
-            (.timers, _, _) where isClockStoppedAtTip && parent == nil:
-            showNotice(NoStop.nothingLeft)
+        case (.run, _, _) where state.isClockStoppedAtTip,
+            (.step, _, _) where state.isClockStoppedAtTip,
+            (.timers, _, _) where state.isClockStoppedAtTip && parent == nil:
+            state.showNotice(NoStop.nothingLeft)
         case (.timers, _, _) where world.options.timeouts == .manual && parent == nil:
-            showNotice(l10n.say("manual.notice", "key" => l10n.key(.campaign)), of: text)
+            state.showNotice(l10n.say("manual.notice", "key" => l10n.key(.campaign)), of: text)
         case (.timers(.align), let leader?, _):
             let keys = (l10n.key(.fault), l10n.key(.alignTimers))
-            showNotice(
+            state.showNotice(
                 l10n.say(
                     "notice.noSplitVote", "leader" => leader, "crash" => keys.0, "align" => keys.1))
         case (.goOn, _, .overruled(let violation)):
-            showNotice(l10n.say("notice.wentOn", "invariant" => l10n.name(violation.invariant)))
-        case (.goOn, _, .found) where parent == nil: showNotice(l10n.say("live.wentOn"))
+            state.showNotice(
+                l10n.say("notice.wentOn", "invariant" => l10n.name(violation.invariant)))
+        case (.goOn, _, .found) where parent == nil: state.showNotice(l10n.say("live.wentOn"))
         case (.branch, _, _): input.show(Notice(text))
         default:
             let text =
                 line.flatMap { PartialCompaction($0.command, in: world) }?.sentence(l10n) ?? text
             let isEvident: Bool =
                 line?.moment == nil && line?.command.hasEvidentEffect == true
-                || isChoosing && line?.command.isShownInList == true
+                || state.isChoosing && line?.command.isShownInList == true
             guard let parent else { return input.show(isEvident ? .echo(text) : Notice(text)) }
             // Acting in the past starts a branch that the user did not ask for, so say so.
             let branch = history.branch.name
-            showNotice(
+            state.showNotice(
                 l10n.say("notice.newBranch", "branch" => branch, "parent" => parent), of: text)
         }
     }
+}
 
-    // MARK: Queries
-
-    /// `:retake`: starts a branch right before the last input. After a plain step back, the
-    /// mistaken input would be replayed as soon as time moves on.
-    mutating func retake(_ arguments: [String]) -> Bool {
-        guard arguments.isEmpty else { return false }
-        let branch = history.branch
-        guard let last = branch.journal.last else {
-            showError(l10n.say("notice.nothingToForget"))
-            return true
-        }
-        let earlier = branch.journal.count { $0.step == last.step } - 1
-        let name = history.unusedBranchName("take", from: 2)
-        playback.isPlaying = false
-        perform(.branch(.branch(name, from: branch.name, at: last.step, inputs: earlier)))
-        guard history.current != branch.id else { return true }
-        runner.history?.moveClock(to: last.time)
-        let result = l10n.say("notice.forgotten", "branch" => branch.name)
-        showNotice(result, of: l10n.nodeNames.displaying(last.input.line(changing: world.options)))
-        return true
-    }
-
-    mutating func rename(_ name: String, to new: String) {
-        guard name != new, runOrShowError(.branch(.renameBranch(name, to: new))) else { return }
-        showNotice(l10n.say("notice.renamed", "name" => name, "new" => new))
-    }
-
-    mutating func prune(_ name: String) {
-        guard runOrShowError(.branch(.pruneBranch(name))) else { return }
-        showNotice(l10n.say("notice.branchGone", "name" => name))
-    }
-
-    /// Shows help on a topic or a script keyword, or else searches help for the word.
-    private mutating func showHelp(about word: String) {
-        if let topic = HelpTopic(rawValue: word) {
-            let title = word.prefix(1).uppercased() + word.dropFirst()
-            open(PageOverlay(TextPage(title: title, lines: topic.lines(glyphs, l10n))))
-        } else if !preferences.helpExplains(word, l10n),
-            let found = HelpFormatter(l10n).help(about: word)
-        {
-            let lines = found.split(separator: "\n", omittingEmptySubsequences: false)
-            open(PageOverlay(TextPage(title: word, lines: lines.map(String.init))))
-        } else {
-            open(HelpOverlay(question: word))
-        }
-    }
-
-    mutating func layOut(_ words: [String]) -> Bool {
-        guard words.count == 1 else { return false }
-        guard let choice = words[0] == "auto" ? .rows : Arrangement(rawValue: words[0]) else {
-            return false
-        }
-        // The hall layout hides the forecast so that the class can guess; show it again.
-        if preferences.layout == .hall, choice != .hall { playback.isForecastShown = true }
-        pin(choice)
-        if choice != .panes, layout?.arrangement != choice {
-            showNotice(
-                self.l10n.say(
-                    "screen.needsThisIsIt",
-                    "arrangement" => choice.rawValue, "smallest" => choice.smallest, "size" => size)
-            )
-        }
-        applyHallLayout()
-        return true
-    }
-
-    /// `:rules`, and `:rules NAME`, which keeps only the cluster's size and seed.
-    mutating func runRules(_ words: [String]) -> Bool {
-        guard let name = words.first else {
-            open(PageOverlay(RuleSetFormatter(l10n).page(running: world.ruleSet)))
-            return true
-        }
-        guard words.count == 1, let rules = RuleSet(rawValue: name) else { return false }
-        if let reason = backend.refusal(ofCommand: "rules", l10n) {
-            showError(reason)
-            return true
-        }
-        preferences.rules = rules
-        let options = preferences.newClusterOptions.ofNewCluster(under: rules)
-        restart(ClusterPlan(nodes: world.setup.nodeCount, seed: world.setup.seed, options: options))
-        return true
-    }
-
-    mutating func filter(_ words: [String]) -> Bool {
-        filter(by: words.joined(separator: " "))
-        return true
-    }
-
-    /// `:shortest`, `:shortest BUG`.
-    mutating func runShortest(_ arguments: [String]) -> Bool {
-        guard arguments.count <= 1 else { return false }
-        if let name = arguments.first ?? world.missteps.first?.violatedRule?.bugWithStory?.name {
-            guard let script = Bug(name: name).flatMap(searches.storedStory) else { return false }
-            open(story: script)
-        } else if let shrinker = Shrinker(history) {
-            searches.start(shrinker)
-            playback.isPlaying = false
-        } else {
-            showError(l10n.say(world.source.phrases.nothingToShorten))
-        }
-        return true
-    }
-
-    /// `:can CONDITION [BOUND=N]…`.
-    mutating func explore(_ line: String) -> Bool {
-        do {
-            let query = line.trimmed.after(words: 1)
-            guard try searches.start(exploring: query, in: player, l10n) else { return false }
-            playback.isPlaying = false
-        } catch {
-            showNotice(error)
-        }
-        return true
-    }
-
-    // MARK: A running search
-
-    package var isSearching: Bool { searches.isRunning || isCheckingCause }
-
-    /// Advances the search for a few hundredths of a second, and shows its progress.
-    package mutating func advanceSearch() {
-        if !searches.isRunning, isCheckingCause { return advanceCauseCheck() }
-        if let progress = searches.advance(l10n) { showNotice(progress) } else { endSearch() }
-    }
-
-    /// Ends the search and shows what it has found so far.
-    mutating func endSearch() {
-        switch searches.finish(in: player, l10n) {
-        case .story(let script): open(story: script)
-        case .notice(let notice): showNotice(notice)
-        case .whatIf(let whatIf): adopt(whatIf)
-        case .page(let page):
-            clearNotice()
-            open(PageOverlay(page))
-        case .path(let session, let start, let stops, let answer):
-            runner = session
-            lessonState.presentation?.pause()
-            synchronize()
-            travel(to: start)
-            player.addSearchStops(stops)
-            let (branch, key) = (history.branch.name, l10n.key(.stepForward))
-            showNotice(
-                l10n.say("explore.onBranch", "answer" => answer, "branch" => branch, "key" => key))
-        case nil: break
-        }
-        updateForecast()
-    }
-
-    private mutating func open(story text: String) {
-        open(Lesson(name: "shortest", summary: "", text: { text }))
-        if input.notice == nil {
-            showNotice(l10n.say("shorten.opened", "key" => l10n.key(.nextStop)))
+extension Model {
+    package mutating func perform(_ guess: GuessedCommand) {
+        switch guess {
+        case .advice(let text): state.showNotice(text)
+        case .lines(let lines):
+            let start: Player.Checkpoint = player.checkpoint
+            for line in lines where !input.hasError { performTyped(state.parse(line)) }
+            player.joinSteps(since: start)
+            if lines.count > 1, !input.hasError {
+                state.showNotice(
+                    lines.map { l10n.nodeNames.displaying($0) }.joined(separator: ", "))
+            }
         }
     }
 }

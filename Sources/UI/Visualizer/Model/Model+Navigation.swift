@@ -8,12 +8,12 @@ import TerminalUI
 extension Model {
     // MARK: Playing
 
-    mutating func playOrPause() {
+    package mutating func playOrPause() {
         guard playback.isPlaying else {
             play()
             return haltAtManualPace()
         }
-        pause()
+        state.pause()
         player.halt(l10n)
     }
 
@@ -21,13 +21,13 @@ extension Model {
     /// - Parameter microseconds: since the last call.
     package mutating func elapse(microseconds: Int) {
         if case .violated = world.verdict { return }
-        guard playback.isPlaying, input.prompt?.mayBeCaption != true else { return }
+        guard playback.isPlaying, modes.prompt?.mayBeCaption != true else { return }
         guard !waitsForReaders(microseconds) else { return }
         var budget = playback.budget(after: microseconds)
         // The speed may change with every move, so play them one at a time.
         for _ in 0..<10_000 {
             let pace: Stretch.Settings = lessonState.presentation?.pace ?? Stretch.Settings()
-            guard player.playMove(budget: &budget, pace: pace, attached: backend.nodes) else {
+            guard player.playMove(budget: &budget, pace: pace, attached: state.backend.nodes) else {
                 break
             }
             if !isReplayingWait { synchronize() }
@@ -35,7 +35,7 @@ extension Model {
         }
         playback.carryOver(budget)
         synchronize()
-        if player.isFull { showNotice(player.stopFull(l10n)) }
+        if player.isFull { state.showNotice(player.stopFull(l10n)) }
         haltAtManualPace()
         updateForecast()
     }
@@ -49,10 +49,10 @@ extension Model {
 
     /// Plays one move without a clock, for linear mode.
     /// - Returns: false when playback ends: at `end`, or because something stops it.
-    mutating func playMove(until end: VirtualTime) -> Bool {
+    package mutating func playMove(until end: VirtualTime) -> Bool {
         if case .violated = world.verdict { return false }
         guard playback.isPlaying else { return false }
-        let didMove = player.playMove(until: end, attached: backend.nodes) != nil
+        let didMove = player.playMove(until: end, attached: state.backend.nodes) != nil
         synchronize()
         return didMove && playback.isPlaying && !stopsHere()
     }
@@ -60,8 +60,8 @@ extension Model {
     /// Whether playback ends here: the stop condition has come true, an invariant is violated, or
     /// the user has interrupted a frame that takes long.
     private mutating func stopsHere() -> Bool {
-        if searches.longTask?.proceeds(at: world.now, l10n) == false {
-            pause()
+        if state.searches.longTask?.proceeds(at: world.now, l10n) == false {
+            state.pause()
             return true
         }
         if source?.stopsPlayback(in: &self) == true { return true }
@@ -72,28 +72,15 @@ extension Model {
         return true
     }
 
-    /// Pauses playback, and with it a presentation that is playing toward its next stop.
-    package mutating func pause() {
-        playback.isPlaying = false
-        playback.readingTimeLeft = nil
-        lessonState.presentation?.pause()
-    }
-
-    /// Highlights what the last row before the cursor changed, and the subject of a stop there.
-    package mutating func highlightChanges() {
-        player.findChanges(l10n)
-        findSubject()
-    }
-
     /// Runs work that simulates or replays many moves. If that takes long, the user sees its
     /// progress, and can stop it between two moves.
     mutating func allowingInterruption(_ body: (inout Model) -> Void) {
-        let check = commands.progressCheck
+        let check = state.commands.progressCheck
         runner.history?.mayProceed = check
         body(&self)
         if !player.mayProceed {
-            pause()
-            showError(l10n.say("notice.interrupted", "time" => l10n.time(world.now)))
+            state.pause()
+            state.showError(l10n.say("notice.interrupted", "time" => l10n.time(world.now)))
         }
         runner.history?.mayProceed = nil
     }
@@ -101,34 +88,23 @@ extension Model {
     // MARK: Jumping
 
     /// Goes to a place; `u` comes back from there.
-    mutating func jump(to place: Place, clock: VirtualTime? = nil) {
+    package mutating func jump(to place: Place, clock: VirtualTime? = nil) {
         playback.jumps.leave(history.exactPlace)
-        travel(to: place, clock: clock)
+        state.travel(to: place, clock: clock)
     }
 
     /// Goes to a move of the current branch; `u` comes back from there.
-    mutating func jump(toMove moves: Int, clock: VirtualTime? = nil) {
+    package mutating func jump(toMove moves: Int, clock: VirtualTime? = nil) {
         jump(to: Place(branch: history.current, moves: moves), clock: clock)
     }
 
-    /// Goes to a place without adding to the jump history.
-    mutating func travel(to place: Place, clock: VirtualTime? = nil) {
-        selectedRow = nil
-        player.travel(to: place, clock: clock, l10n)
-    }
-
-    mutating func travel(to target: ExactPlace) {
-        selectedRow = nil
-        runner.history?.go(to: target)
-        player.halt(l10n)
-    }
-
     /// Goes back or forward in the jump history.
-    mutating func revisit(forward: Bool) {
+    package mutating func revisit(forward: Bool) {
         // A chain of causes may have raised the level of detail.
-        while stepOutOfCause() {}
+        while state.stepOutOfCause() {}
         switch player.takeJump(forward: forward) {
-        case nil: showError(l10n.say(forward ? "notice.noPlaceAfter" : "notice.noPlaceBefore"))
+        case nil:
+            state.showError(l10n.say(forward ? "notice.noPlaceAfter" : "notice.noPlaceBefore"))
         case .visit(let place): revisit(place, forward: forward)
         case .replace(let old, let new): revert(old, to: new)
         }
@@ -136,9 +112,9 @@ extension Model {
 
     private mutating func revisit(_ place: ExactPlace, forward: Bool) {
         let isAhead = forward ? nil : playback.jumps.actions[place]
-        pause()
-        travel(to: place)
-        guard let isAhead else { return showPosition() }
+        state.pause()
+        state.travel(to: place)
+        guard let isAhead else { return state.showPosition() }
         // On its own branch, the action would be replayed as soon as time moves on.
         if isAhead {
             let (step, name) = (history.stepCount, history.unusedBranchName("take", from: 2))
@@ -149,39 +125,32 @@ extension Model {
                     .branch(.branch(name, from: history.branch.name, at: step, inputs: inputs)))
             else { return }
             runner.history?.moveClock(to: time)
-            return showNotice(
+            return state.showNotice(
                 l10n.say(
                     "notice.undoneOnBranch", "key" => l10n.key(.visitedForward), "branch" => name))
         }
-        showNotice(l10n.say("notice.undone", "key" => l10n.key(.visitedForward)))
-    }
-
-    /// Shows the step and time in a notice.
-    /// - Parameter event: the event that was jumped to; if nil, the current moment is shown.
-    mutating func showPosition(_ name: String = "", at event: Event? = nil) {
-        let position = player.describePosition(of: event, l10n)
-        showNotice(name.isEmpty ? position : "\(name): \(position)")
+        state.showNotice(l10n.say("notice.undone", "key" => l10n.key(.visitedForward)))
     }
 
     /// Jumps to a virtual time. If that is past the tip, the simulation runs on until then.
-    mutating func jump(to time: VirtualTime) {
+    package mutating func jump(to time: VirtualTime) {
         if let reason = player.refusal(toReach: time, l10n) {
-            return showError(reason)
+            return state.showError(reason)
         }
         allowingInterruption { model in
             if time >= model.world.now {
-                model.player.run(until: time, attached: model.backend.nodes, model.l10n)
+                model.player.run(until: time, attached: model.state.backend.nodes, model.l10n)
             } else {
                 model.jump(toMove: model.history.move(at: time), clock: time)
             }
-            model.showPosition()
+            model.state.showPosition()
         }
     }
 
     /// Goes back to where a condition last became true.
     mutating func goBack(to condition: Condition) {
         if let refusal = world.refusal(toAwait: condition) {
-            return showError(ErrorFormatter(l10n).message(refusal))
+            return state.showError(ErrorFormatter(l10n).message(refusal))
         }
         allowingInterruption { $0.jumpBack(to: condition) }
     }
@@ -189,15 +158,15 @@ extension Model {
     private mutating func jumpBack(to condition: Condition) {
         let found = history.lastMove(of: history.current, before: history.moves, where: condition)
         guard let found else {
-            return showError(l10n.say("notice.neverBefore", "condition" => condition))
+            return state.showError(l10n.say("notice.neverBefore", "condition" => condition))
         }
         jump(toMove: found)
         let stop: ConditionStop = history.stop(at: condition)
         show(stop)
-        showPosition(StopFormatter(l10n).reason(stop))
+        state.showPosition(StopFormatter(l10n).reason(stop))
     }
 
-    mutating func jump(to mark: Mark) {
+    package mutating func jump(to mark: Mark) {
         // A mark in the shared past of a parent is on the current branch too, so do not switch.
         let isHere = history.isPast(mark.place, of: history.branch)
         let branch = isHere ? history.current : mark.place.branch
@@ -205,23 +174,23 @@ extension Model {
             $0.narration == .mark(mark.name) && $0.place == mark.place
         }
         playback.jumps.leave(history.exactPlace)
-        travel(
+        state.travel(
             to: ExactPlace(
                 Place(branch: branch, moves: mark.place.moves), later: line?.later ?? .zero))
-        showPosition(mark.name)
+        state.showPosition(mark.name)
     }
 
-    mutating func setMark(_ name: String) {
+    package mutating func setMark(_ name: String) {
         guard !name.isEmpty else {
-            return showError(l10n.say("notice.markNeedsName"))
+            return state.showError(l10n.say("notice.markNeedsName"))
         }
         guard runOrShowError(.narration(.mark(name))) else { return }
         playback.jumps.noteChange(from: nil, to: runner.narration.last)
-        showNotice(l10n.say("notice.marked", "name" => name, "step" => history.stepCount))
+        state.showNotice(l10n.say("notice.marked", "name" => name, "step" => history.stepCount))
     }
 
-    mutating func goToMark(_ name: String) {
-        do { jump(to: try player.mark(named: name, l10n)) } catch { showNotice(error) }
+    package mutating func goToMark(_ name: String) {
+        do { jump(to: try player.mark(named: name, l10n)) } catch { state.showNotice(error) }
     }
 
     // MARK: `:goto`, `:t` and `:back`
@@ -242,9 +211,9 @@ extension Model {
         let last = history.tipStepCount
         jump(toMove: history.branch.moves(atStep: step))
         if step > last {
-            showError(l10n.say("notice.branchEnds", "step" => last))
+            state.showError(l10n.say("notice.branchEnds", "step" => last))
         } else {
-            showPosition()
+            state.showPosition()
         }
         return true
     }
@@ -257,11 +226,11 @@ extension Model {
 
     private mutating func goTo(_ landmark: Landmark) -> Bool {
         guard let moves = history.move(of: landmark) else {
-            showError(landmark.whyMissing(in: history, l10n))
+            state.showError(landmark.whyMissing(in: history, l10n))
             return true
         }
         jump(toMove: moves)
-        showPosition(history.describeArrival(at: landmark, l10n))
+        state.showPosition(history.describeArrival(at: landmark, l10n))
         return true
     }
 
@@ -270,7 +239,7 @@ extension Model {
             do throws(ParseError) {
                 goBack(to: try SessionParser.condition(in: text.after(words: 2)))
             } catch {
-                showError(ParseErrorFormatter(self.l10n).message(error))
+                state.showError(ParseErrorFormatter(self.l10n).message(error))
             }
             return true
         }
@@ -287,9 +256,9 @@ extension Model {
                 }
             }
         } else {
-            travel(to: Place(branch: history.current, moves: max(0, history.moves - count)))
+            state.travel(to: Place(branch: history.current, moves: max(0, history.moves - count)))
         }
-        showPosition()
+        state.showPosition()
         return true
     }
 
@@ -314,11 +283,11 @@ extension Model {
     package mutating func show(_ place: Place, at time: VirtualTime, speed: Speed?) {
         let before = world.options
         // A comparison is about the moment at which it was opened.
-        if place != history.place, input.overlay != nil { close(.overlay) }
+        if place != history.place, modes.overlay != nil { close(.overlay) }
         runner.history?.switchBranch(to: place.branch, moves: place.moves)
         runner.history?.go(toMove: place.moves, clock: time)
         synchronize()
-        applyOptions(changedFrom: before)
+        state.applyOptions(changedFrom: before)
         if let speed { playback.speed = speed }
     }
 }

@@ -7,7 +7,7 @@ import TerminalUI
 /// The keys that take one step, and what they say about it.
 extension Model {
     /// Steps at the current level of detail, optionally only to the events of one node.
-    mutating func step(forward: Bool, at node: NodeID? = nil) {
+    package mutating func step(forward: Bool, at node: NodeID? = nil) {
         let detail = playback.detail
         step(forward: forward, to: node == nil ? StepTarget(detail) : .rows(detail, of: node))
     }
@@ -20,26 +20,26 @@ extension Model {
         if forward { backend.run(until: condition, in: &self) } else { goBack(to: condition) }
     }
 
-    mutating func tick(forward: Bool) {
+    package mutating func tick(forward: Bool) {
         guard forward else { return step { $0.player.tickBack($0.l10n) } }
-        if isClockStoppedAtTip { return showNotice(NoStop.nothingLeft) }
+        if state.isClockStoppedAtTip { return state.showNotice(NoStop.nothingLeft) }
         step { $0.perform(Command.step(count: 1, .tick)) }
         if !input.hasError, lessonState.shownTour == nil {
-            showNotice(player.nextTimeoutNotice(l10n))
+            state.showNotice(player.nextTimeoutNotice(l10n))
         }
     }
 
     mutating func changeSpeed(isFaster: Bool) {
         var notice: Notice = playback.changeSpeed(isFaster: isFaster, l10n)
         // A lesson's page has no speed in its status line.
-        if focusedPage != nil { notice.isEcho = false }
-        showNotice(notice)
+        if state.focusedPage != nil { notice.isEcho = false }
+        state.showNotice(notice)
     }
 
     mutating func cycleDetail() {
         player.cycleDetail()
-        selectedRow = nil
-        showNotice(l10n.say("notice.detail", "detail" => playback.detail.name(l10n)))
+        state.selectedRow = nil
+        state.showNotice(l10n.say("notice.detail", "detail" => playback.detail.name(l10n)))
     }
 
     private mutating func step(forward: Bool, to target: StepTarget) {
@@ -53,9 +53,9 @@ extension Model {
     }
 
     /// Pauses, takes a step and highlights what it changed. If it went far, a notice says how far.
-    mutating func step(_ body: (inout Model) -> Void) {
-        pause()
-        selectedRow = nil
+    package mutating func step(_ body: (inout Model) -> Void) {
+        state.pause()
+        state.selectedRow = nil
         let (start, moves, notice) = (world.now, history.moves, input.notice)
         let changes = StepChanges(before: world)
         allowingInterruption(body)
@@ -63,29 +63,37 @@ extension Model {
         guard let span = player.longSpan(since: start, l10n), input.notice == notice else {
             return
         }
-        showNotice(
+        state.showNotice(
             world.now > start
                 ? l10n.say("notice.skippedAhead", "span" => span, "key" => l10n.key(.stepBack))
                 : l10n.say("notice.skippedBack", "span" => span))
     }
 
-    /// Says why no step was taken.
-    package mutating func showNotice(_ reason: NoStop) {
-        let play = l10n.key(.playOrPause)
-        let forms =
-            switch reason {
-            case _ where world.pace == .manual: world.adviceAtManualPace(l10n)
-            case _ where reason != .onlyDetails && world.awaitsManualTimeout:
-                l10n.forms("manual.notice", "key" => l10n.key(.campaign))
-            case .nothingLeft: l10n.forms("notice.nothingHappens")
-            case .idle:
-                l10n.forms(
-                    "notice.onlyHeartbeats",
-                    "propose" => l10n.key(.propose), "crash" => l10n.key(.fault), "play" => play)
-            case .unchanged(let span):
-                l10n.forms("notice.unchanged", "span" => span.roundedDown, "play" => play)
-            case .onlyDetails: l10n.forms("notice.stillChanging", "play" => play)
-            }
-        showNotice(TextMetrics.fitting(forms, columns: size.width - 2, glyphs: glyphs))
+    /// Ends playback where only the user can make something happen.
+    mutating func haltAtManualPace() {
+        guard playback.isPlaying, world.pace == .manual, history.isAtTip, !state.isOnScript else {
+            return
+        }
+        player.halt(l10n)
+        state.findSubject()
+        state.showNotice(NoStop.nothingLeft)
+    }
+
+    /// Makes a stop at the cursor the headline, and selects its message or node.
+    /// - Parameter span: how long it has taken to get there, if that is worth saying.
+    package mutating func show(_ stop: ConditionStop, after span: String? = nil) {
+        playback.watchpointStop = (history.exactPlace, stop)
+        if let number = stop.message, history.lists(message: number) {
+            selection.show(side: .messages)
+            selection.message = number
+        } else if let node = stop.node {
+            state.selectedNode = node
+        }
+        // A client's reply on the way has its notice now, and not in place of this one.
+        synchronize()
+        var notice: Notice = StopFormatter(l10n).notice(stop, after: span)
+        // A caption or a violation can take the headline's place.
+        notice.isEcho = !lessonState.hasCaptions && !world.verdict.isStopped
+        state.showNotice(notice)
     }
 }

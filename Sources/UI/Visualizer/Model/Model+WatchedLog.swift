@@ -10,9 +10,9 @@ extension Model {
         if runner.marks.contains(where: { $0.name == mark }) {
             _ = begin(at: mark)
             // Select the offending node, so that it is visible however many nodes there are.
-            if let node = world.missteps.last?.node, node != .none { selectedNode = node }
+            if let node = world.missteps.last?.node, node != .none { state.selectedNode = node }
         }
-        clearNotice()
+        state.clearNotice()
         synchronize()
         updateForecast()
     }
@@ -22,7 +22,7 @@ extension Model {
     /// - Returns: whether more may come.
     mutating func receive(_ update: WatchedLogUpdate) -> Bool {
         // While a lesson is open, the output goes to the cluster that waits underneath it.
-        if isInLesson { return lessonState.suspended[0].receive(update) }
+        if state.isInLesson { return suspended[0].receive(update) }
         // The user has started a cluster of their own.
         guard world.isObserved else { return false }
         switch update {
@@ -30,12 +30,12 @@ extension Model {
         case .run(let walkthrough): begin(again: walkthrough)
         case .otherRun(let walkthrough):
             guard isAtEnd(), world.missteps.isEmpty else {
-                showNotice(l10n.say("seen.otherRun"))
+                state.showNotice(l10n.say("seen.otherRun"))
                 return false
             }
             begin(again: walkthrough)
         case .tooManyServers:
-            showError(l10n.say("seen.tooManyServers"))
+            state.showError(l10n.say("seen.tooManyServers"))
             return false
         }
         return true
@@ -60,12 +60,12 @@ extension Model {
     /// Reloads the run with more servers, or loads another run, keeping the position in the log.
     private mutating func begin(again walkthrough: Walkthrough) {
         let line = isAtEnd() ? nil : world.logLine(ofStep: world.steps)?.number ?? 0
-        let name = selectedNode.map(l10n.name)
+        let name = state.selectedNode.map(l10n.name)
         runner = walkthrough.runner
         l10n.names = world.setup.names
-        selectedNode = world.nodes.map { $0.id }.first { l10n.name($0) == name }
+        state.selectedNode = world.nodes.map { $0.id }.first { l10n.name($0) == name }
         lessonState.load(walkthrough, ranTo: history)
-        player.resetRows(filter: filter, l10n)
+        player.resetRows(filter: state.filter, l10n)
         if let line {
             let step = (1...max(1, world.steps)).last {
                 world.logLine(ofStep: $0).map { $0.number <= line } ?? false

@@ -6,7 +6,7 @@ import RaftSim
 /// Links and browsers store its text, `MOVES,TIME,PAGE,PICTURE,BRANCH`, so that format must stay.
 package struct SessionMoment: Sendable, CustomStringConvertible {
     /// The page that is open.
-    fileprivate enum Page {
+    enum Page {
         /// Counted from 1; 0 is before the first page.
         case presented(Int)
         /// The same with the answer to its question, and written after an `a`.
@@ -15,12 +15,12 @@ package struct SessionMoment: Sendable, CustomStringConvertible {
         case tour(Int)
     }
 
-    fileprivate var moves: Int
-    fileprivate var time: VirtualTime
-    fileprivate var page: Page?
-    fileprivate var picture: PictureKind?
+    var moves: Int
+    var time: VirtualTime
+    var page: Page?
+    var picture: PictureKind?
     /// Empty for the branch on which the script ends.
-    fileprivate var branch: String
+    var branch: String
 
     package var description: String {
         let number: String =
@@ -52,61 +52,5 @@ extension SessionMoment {
         self.init(
             moves: moves, time: VirtualTime(microseconds: time), page: page,
             picture: PictureKind(rawValue: String(fields[3])), branch: String(fields[4]))
-    }
-}
-
-extension Model {
-    package var moment: SessionMoment {
-        let number: Int = lessonState.pageNumber ?? 0
-        let presented: SessionMoment.Page? = lessonState.presentation.map {
-            $0.isAnswered ? .answered(number) : .presented(number)
-        }
-        return SessionMoment(
-            moves: history.moves, time: world.now,
-            page: lessonState.tour.map { .tour($0.stepIndex) } ?? presented,
-            picture: selection.picture, branch: history.branch.name)
-    }
-
-    /// Goes to a moment. One that lies beyond the end of its branch is reached by simulating on.
-    /// - Returns: false if the session has no such moment within the limits.
-    package mutating func restore(_ moment: SessionMoment, within limits: HistoryLimits) -> Bool {
-        guard let place = extendHistory(to: moment, within: limits) else { return false }
-        lessonState.presentation = nil
-        if case .presented(let number) = moment.page { present(page: number) }
-        if case .answered(let number) = moment.page {
-            present(page: number)
-            if hasOpenQuestion { goToNextStop() }
-        }
-        if history.place != place || world.now != moment.time {
-            travel(to: place, clock: moment.time)
-        }
-        if case .tour(let index) = moment.page { resumeTour(at: index) }
-        synchronize()
-        if let picture = moment.picture, picture != selection.picture {
-            selection.picture = picture
-        }
-        return true
-    }
-
-    private mutating func present(page number: Int) {
-        guard lessonState.script?.hasPages == true else { return }
-        startPresentation()
-        if number > 0 { _ = begin(at: "\(number)") }
-    }
-
-    private mutating func extendHistory(to moment: SessionMoment, within limits: HistoryLimits)
-        -> Place?
-    {
-        let named: Branch? =
-            moment.branch.isEmpty ? history.branch : history.branch(named: moment.branch)
-        guard let branch = named else { return nil }
-        let place = Place(branch: branch.id, moves: moment.moves)
-        guard moment.moves >= branch.tip.moves else { return place }
-        runner.history?.switchBranch(to: branch.id)
-        runner.history?.limits = limits
-        while history.moves < moment.moves, runner.history?.stepForward() == true {}
-        runner.liftLimits()
-        runner.history?.moveClock(to: moment.time)
-        return history.moves == moment.moves ? place : nil
     }
 }

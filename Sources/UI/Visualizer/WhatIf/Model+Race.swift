@@ -10,14 +10,16 @@ extension Model {
             let first = races.map({ $0.race.first }).min(by: { $0.number < $1.number }),
             let move = history.event(numbered: first.number)?.moves
         else { return }
-        guard takesCommands else { return showError(l10n.say(world.source.phrases.cannotEdit)) }
+        guard state.takesCommands else {
+            return state.showError(l10n.say(world.source.phrases.cannotEdit))
+        }
         let deliveries: [Command] = races.map { .message($0.race.message, .deliver) }
-        if let reason = deliveries[0].forbiddenReason(in: self) { return showError(reason) }
-        recording.keep(player.takeRecord(isFinal: false))
+        if let reason = deliveries[0].forbiddenReason(in: state) { return state.showError(reason) }
+        state.recording.keep(player.takeRecord(isFinal: false))
         do throws(Notice) {
             var whatIf = try EditedReplay(
                 replacing: move..<move, with: ParsedLine(deliveries[0]), at: first.time, in: runner,
-                commands)
+                state.commands)
             for delivery in deliveries.dropFirst() { whatIf.insert(ParsedLine(delivery)) }
             whatIf.omit(deliveries)
             if world.pace == .auto {
@@ -33,10 +35,10 @@ extension Model {
             if world.pace == .manual {
                 whatIf.intent.edit.notes.append(l10n.say("defeat.triedByHand"))
             }
-            searches.start(whatIf)
+            state.searches.start(whatIf)
             advanceSearch()
         } catch {
-            showNotice(error)
+            state.showNotice(error)
         }
     }
 }

@@ -1,3 +1,4 @@
+import Controls
 import Localization
 import Narrators
 import Platform
@@ -33,19 +34,19 @@ extension BenchCommand {
             """
         let walkthrough = try Walkthrough(SessionParser().parse(Array(script.utf8)))
         var start = Model(walkthrough: walkthrough, size: TerminalUI.Size(width: 120, height: 40))
-        start.scanWholeBranch()
+        start.state.scanWholeBranch()
         var (presses, checks): ([Int], [Int]) = ([], [])
         for _ in 0..<repetitions {
             var (model, screen) = (start, ScreenBuffer(size: start.size, glyphs: .unicode))
-            for _ in 0..<10 where !model.isSearching {
+            for _ in 0..<10 where !model.state.isSearching {
                 let elapsed = time {
                     model.handle(.character("w"))
                     RootView(model).render(in: screen.bounds, on: &screen)
                 }
                 presses.append(elapsed)
             }
-            checks.append(time { while model.isSearching { model.advanceSearch() } })
-            guard model.hasConfirmedCause else { throw reportError(say("cli.bench.noCause")) }
+            checks.append(time { while model.state.isSearching { model.advanceSearch() } })
+            guard model.state.hasConfirmedCause else { throw reportError(say("cli.bench.noCause")) }
         }
         let results = WhyResults(
             steps: start.history.stepCount, press: .init(nanoseconds: presses),

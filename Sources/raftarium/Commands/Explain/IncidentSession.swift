@@ -5,6 +5,7 @@ import LogReports
 import Narrators
 import Platform
 import TerminalUI
+import UIState
 import Visualizer
 
 /// Connects the incident screen to the real terminal, the logs and the file system.
@@ -65,7 +66,7 @@ final class IncidentSession: IncidentHost {
         let recorder = Recorder(folder: StateFolder())
         recorder.writesToDisk = appearance.keepsRecordings
         var model = model
-        model.setCatalog(l10n.catalog)
+        model.state.setCatalog(l10n.catalog)
         appearance.prepare(&model, showsStats: false)
         if model.world.isObserved {
             var keys = appearance.config.keys

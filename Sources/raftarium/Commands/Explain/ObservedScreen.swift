@@ -38,7 +38,7 @@ struct ObservedScreen {
         }
         var model = Model(walkthrough: try makeWalkthrough(window, hasCaption: false))
         model.begin(watching: window.presenter.markName)
-        if let notice = window.presenter.notice { model.showNotice(notice) }
+        if let notice = window.presenter.notice { model.state.showNotice(notice) }
         try appearance.show(model)
     }
 
@@ -48,7 +48,8 @@ struct ObservedScreen {
         ControllingTerminal()?.replaceInput()
         var model = Model(walkthrough: walkthrough)
         model.begin(watching: window.presenter.markName)
-        model.showNotice((window.presenter.notice.map { $0 + " " } ?? "") + say("explain.goesOn"))
+        model.state.showNotice(
+            (window.presenter.notice.map { $0 + " " } ?? "") + say("explain.goesOn"))
         try appearance.show(model, arrivals: log.poll)
     }
 

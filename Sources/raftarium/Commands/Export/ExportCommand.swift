@@ -5,6 +5,7 @@ import Narrators
 import Platform
 import RaftSim
 import TerminalUI
+import UIState
 import Visualizer
 
 /// `raftarium export FILE`: exports a script as a recording, figure, transcript or web page.

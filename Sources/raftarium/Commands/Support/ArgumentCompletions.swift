@@ -1,5 +1,6 @@
 import ArgumentParser
 import ContentLibrary
+import Controls
 import Platform
 import TerminalUI
 import Visualizer

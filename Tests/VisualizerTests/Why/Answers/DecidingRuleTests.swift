@@ -3,6 +3,9 @@ import RaftSim
 import TerminalUI
 import Testing
 
+@testable import Controls
+@testable import Panes
+@testable import UIState
 @testable import Visualizer
 
 @Suite("Explanations name the deciding rule")
@@ -26,7 +29,7 @@ struct DecidingRuleTests {
     func slowVotes(options: String, cause: String, span: String) throws {
         let answer: Model = model(options, ["run 100ms"], then: "W")
         #expect(words(answer).contains("a vote takes about \(span), but timers expire after 150ms"))
-        let first: String = try #require(answer.input.page?.lines.first)
+        let first: String = try #require(answer.modes.page?.lines.first)
         #expect(first.hasPrefix(cause) && first.contains(span) && first.contains("§5.6"))
     }
 
@@ -75,7 +78,7 @@ struct DecidingRuleTests {
         var headlines: Set<String> = []
         for _ in 0..<30 {
             press(":run 20ms\n", on: &model)
-            let headline = model.shownHeadline(model.l10n)
+            let headline = model.state.shownHeadline(model.l10n)
             headlines.insert(headline.text + "; " + headline.more)
         }
         #expect(!headlines.contains { $0.contains("all logs match") }, "\(headlines)")
@@ -90,7 +93,7 @@ struct DecidingRuleTests {
         var model: Model = model("", ["campaign n1 n2"])
         let stops: [String] = (0..<4).map { _ in
             press("s", on: &model)
-            return model.shownHeadline(model.l10n).more
+            return model.state.shownHeadline(model.l10n).more
         }
         #expect(stops.count { $0.contains("already voted for itself") } == 1, "\(stops)")
         #expect(stops.count { $0.contains("already voted for n1") } == 1, "\(stops)")

@@ -1,10 +1,13 @@
-@testable import SideViews
 import RaftSim
 import TerminalUI
 import TestSupport
 import Testing
 
+@testable import Controls
 @testable import Narrators
+@testable import Panes
+@testable import SideViews
+@testable import UIState
 @testable import Visualizer
 
 @Suite("Explanations of entries and commits")
@@ -41,15 +44,15 @@ struct CommitExplanationTests {
         var model = modelAfter(
             "\(WhyScripts.elected)run until agree\npropose n1 put x 1\nrun 100ms", nodes: 3)
         let row = try #require(
-            model.story.rows.indices.last { place in
-                let event = model.history.events[model.story.rows[place].headline]
+            model.state.story.rows.indices.last { place in
+                let event = model.history.events[model.state.story.rows[place].headline]
                 guard case .fact(.leader(.commitAdvanced)) = event.kind else { return false }
                 return true
             })
         model.select(row: row)
         model.selection.focus = .why
         model.followCause()
-        let cause = try #require(model.selectedRow)
+        let cause = try #require(model.state.selectedRow)
         #expect(cause != row)
         let text = WhyViewModel(cause, in: model).sentence
         #expect(text.contains("2 from term 1"), "\(text)")
@@ -116,7 +119,7 @@ struct CommitExplanationTests {
         "with the figure-8 bug, an older entry is not described as from the current term")
     func figure8Broken() throws {
         let model = modelAfter("break figure-8\n" + WhyScripts.figure8)
-        let row = try #require(model.explainedRowNumber)
+        let row = try #require(model.state.explainedRowNumber)
         let said = WhyViewModel(row, in: model).steps.map(\.outcome).joined(separator: "\n")
         #expect(said.contains(/entry 2 is known to be on .* but is from term 2, not 4/))
         #expect(!said.contains("current term, so commitIndex advances"))

@@ -4,7 +4,10 @@ import TerminalUI
 import TestSupport
 import Testing
 
+@testable import Controls
+@testable import Panes
 @testable import SideViews
+@testable import UIState
 @testable import Visualizer
 
 @Suite("An entry's lifecycle")
@@ -35,21 +38,22 @@ struct WhyEntryTests {
     @Test("the summary line gives the entry's origin and state, and fits its width")
     func line() throws {
         var model = modelAfter(ScreenFixture.repair)
-        model.selectedNode = NodeID(1)
+        model.state.selectedNode = NodeID(1)
         model.selection.logCursor = 2
-        let line = try #require(model.entryLine(columns: 120))
+        let line = try #require(model.state.entryLine(columns: 120))
         #expect(line.hasPrefix("2 t1 put x 1 on n1: appended by n3 at step "))
         #expect(line.contains("committed by n3 at") && line.contains("applied here at"))
         for columns in 0...120 {
-            let cut = try #require(model.entryLine(columns: columns))
+            let cut = try #require(model.state.entryLine(columns: columns))
             #expect(TextMetrics.width(cut) <= columns)
         }
         model.selection.logCursor = 7
-        #expect(model.entryLine(columns: 120)?.contains("not committed: stored on n1 n4") == true)
-        model.selectedNode = NodeID(2)
-        #expect(model.entryLine(columns: 120)?.contains(": not on n2") == true)
+        #expect(
+            model.state.entryLine(columns: 120)?.contains("not committed: stored on n1 n4") == true)
+        model.state.selectedNode = NodeID(2)
+        #expect(model.state.entryLine(columns: 120)?.contains(": not on n2") == true)
         model.selection.logCursor = 99
-        #expect(model.entryLine(columns: 120) == nil)
+        #expect(model.state.entryLine(columns: 120) == nil)
     }
 
     @Test("with the half-quorum bug, the lifecycle and the explanations use the same quorum")
@@ -70,15 +74,16 @@ struct WhyEntryTests {
     @Test("a conflicting entry is flagged, and later names the leader that replaced it")
     func overwritten() throws {
         var model = modelAfter(ScreenFixture.overwritten)
-        model.selectedNode = NodeID(1)
+        model.state.selectedNode = NodeID(1)
         model.selection.logCursor = 2
         #expect(
-            model.entryLine(columns: 120)?.contains("the leader's entry is from term 2") == true)
+            model.state.entryLine(columns: 120)?.contains("the leader's entry is from term 2")
+                == true)
         model.perform("run 200ms")
         let story = try #require(EntryLifecycle(2, on: NodeID(1), in: model.history))
         #expect(story.replaced?.leader == NodeID(2) && story.replaced?.newTerm == 2)
         model.acceptCommand("entry 2 n1")
-        guard let page = model.input.page else {
+        guard let page = model.modes.page else {
             Issue.record("no page")
             return
         }
@@ -92,7 +97,7 @@ struct WhyEntryTests {
     func client() throws {
         var model = modelAfter("run until leader\nclient c1 put x 1\nrun 300ms")
         model.selection.logCursor = 2
-        #expect(model.entryLine(columns: 120)?.contains("for c1") == true)
+        #expect(model.state.entryLine(columns: 120)?.contains("for c1") == true)
     }
 
     @Test("a leader whose entry has reached everyone lacks only the replies")
@@ -101,6 +106,6 @@ struct WhyEntryTests {
             "cut n2 -> n1\ncut n3 -> n1\npropose n1 put x 1\nrun 20ms", showing: .disk,
             cluster: "nodes=3")
         #expect(model.world.states.allSatisfy { $0.lastIndex == 2 })
-        #expect(model.headline.more.contains("n1 cannot hear back from a majority"))
+        #expect(model.state.headline.more.contains("n1 cannot hear back from a majority"))
     }
 }

@@ -3,7 +3,10 @@ import TerminalUI
 import TestSupport
 import Testing
 
+@testable import Controls
 @testable import Narrators
+@testable import Panes
+@testable import UIState
 @testable import Visualizer
 
 @Suite("Explanations of votes and leaders")
@@ -29,7 +32,7 @@ struct ElectionExplanationTests {
                 + "campaign n1\ncampaign n2\nrun 100ms")
         let events = model.history.events
         var answers: Set<Bool> = []
-        for row in model.story.rows {
+        for row in model.state.story.rows {
             let first = events[row.events.lowerBound]
             guard case .network(.delivered(_, .voteResponse, _)) = first.kind else { continue }
             let cause = try #require(CauseFinder(events: events).cause(of: row, in: events).event)
@@ -55,7 +58,7 @@ struct ElectionExplanationTests {
                 + "heal\ncut n2 -> n1\nrun 300ms", nodes: 3)
         let events = model.history.events
         let row = try #require(
-            model.story.rows.last { row in
+            model.state.story.rows.last { row in
                 guard
                     case .network(.delivered(_, .appendResponse, _)) = events[row.events.lowerBound]
                         .kind
@@ -197,7 +200,7 @@ struct ElectionExplanationTests {
             "campaign n1\nrun until leader == n1\nrun 50ms\nisolate n3\ncampaign n3\nrun 5ms\n"
                 + "campaign n3\nrun 5ms\nheal\ncampaign n3\nrun 50ms")
         _ = pageAnswering("why stepped down n1", &model)
-        let row = try #require(model.selectedRow)
+        let row = try #require(model.state.selectedRow)
         let reading = WhyViewModel(row, in: model)
         #expect(reading.sentence.hasPrefix("n1 steps down"))
         #expect(reading.rules.first == .higherTermWins)
@@ -213,7 +216,7 @@ struct ElectionExplanationTests {
                 + "heal\nrun 100ms\nset election=1000\ncampaign n4\nrun 5ms")
         let given = try #require(model.world.node(NodeID(3))).peer.raft.vote
         _ = pageAnswering("why vote n3", &model)
-        let row = try #require(model.selectedRow)
+        let row = try #require(model.state.selectedRow)
         #expect(
             WhyViewModel(row, in: model).sentence.hasPrefix("n3 votes for \(given)"))
     }
@@ -244,7 +247,7 @@ struct ElectionExplanationTests {
             HeadlineClaim(
                 of: model.world, try SimulatorAccess(to: model.world), model.history.events))
         #expect(!headline.more.contains("voted no") && !whyNoLeader(model).contains("denied"))
-        let why = WhyViewModel(try #require(model.story.lastRow(at: .messages)), in: model)
+        let why = WhyViewModel(try #require(model.state.story.lastRow(at: .messages)), in: model)
         #expect(why.sentence.contains("for a term before"))
         #expect(why.steps.contains { $0.outcome.contains("as a denial") } == (rules == "tinykv"))
     }

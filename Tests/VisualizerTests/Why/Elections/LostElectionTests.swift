@@ -3,6 +3,9 @@ import RaftSim
 import TerminalUI
 import Testing
 
+@testable import Controls
+@testable import Panes
+@testable import UIState
 @testable import Visualizer
 
 @Suite("Why a candidate lost")
@@ -13,7 +16,7 @@ struct LostElectionTests {
     func namesRace(key: Character) throws {
         let model: Model = modelAfter(keys: Self.race + "2\(key)")
         #expect(model.world.states[0].lastIndex == 1 && model.world.states[1].lastIndex == 0)
-        let page = try #require(model.input.page)
+        let page = try #require(model.modes.page)
         #expect(page.title == "Why n2 lost term 1")
         #expect(
             page.lines == [
@@ -39,7 +42,7 @@ struct LostElectionTests {
         let model: Model = modelAfter(
             keys: ":cluster nodes=4 seed=33 rules=tinykv\n:set timeouts=manual\n:set prevote=on\n"
                 + ":campaign n2 n4 n3\n:run 140ms\n:why lost n2\n")
-        let lines: [String] = try #require(model.input.page).lines
+        let lines: [String] = try #require(model.modes.page).lines
         #expect(lines[1].hasSuffix("n2's request was delivered after it."), "\(lines)")
     }
 
@@ -53,8 +56,8 @@ struct LostElectionTests {
     @Test("after another action, w explains the latest event, and only `why lost` the defeat")
     func later() {
         let keys: String = Self.race + ":run 50ms\np\n:run 50ms\n2"
-        #expect(modelAfter(keys: keys + "w").input.page == nil)
-        #expect(modelAfter(keys: keys + ":why lost n2\n").input.page?.title == "Why n2 lost term 1")
+        #expect(modelAfter(keys: keys + "w").modes.page == nil)
+        #expect(modelAfter(keys: keys + ":why lost n2\n").modes.page?.title == "Why n2 lost term 1")
         #expect(
             modelAfter(keys: keys + ":why lost n1\n").input.notice?.text
                 == "n1 has not lost an election recently")
@@ -65,7 +68,7 @@ struct LostElectionTests {
         let model: Model = modelAfter(
             keys: ":logs 1 1 | 1 | 1 1\n:set latency=5ms\n:campaign n1\n:run 2ms\n"
                 + ":campaign n2\n:run 30ms\n:why lost n2\n")
-        let page = try #require(model.input.page)
+        let page = try #require(model.modes.page)
         #expect(page.offer == nil && page.lines.contains("n3 had already voted for n1."), "\(page)")
         #expect(page.lines.last?.hasPrefix("n1 and n3 also had more up-to-date logs") == true)
     }
@@ -84,7 +87,7 @@ struct LostElectionTests {
             ),
         ])
     func otherCauses(keys: String, cause: String) throws {
-        let page = try #require(modelAfter(keys: ":cluster nodes=3 seed=7\n" + keys).input.page)
+        let page = try #require(modelAfter(keys: ":cluster nodes=3 seed=7\n" + keys).modes.page)
         let text: String = page.lines.joined(separator: " ")
         #expect(text.contains(cause) && page.offer == nil, "\(text)")
         #expect(text.contains("too slow") == (cause == "too slow"), "\(text)")

@@ -3,6 +3,9 @@ import RaftSim
 import TestSupport
 import Testing
 
+@testable import Controls
+@testable import Panes
+@testable import UIState
 @testable import Visualizer
 
 @Suite("Causes of network faults and elections")
@@ -13,9 +16,10 @@ struct NetworkCauseTests {
     ) -> [Event.Kind] {
         let model = modelAfter(session, nodes: 3)
         let events = model.history.events
-        return model.story.rows.filter { isWanted(events[$0.events.lowerBound].kind) }.compactMap {
-            CauseFinder(events: events).cause(of: $0, in: events).event.map(\.kind)
-        }
+        return model.state.story.rows.filter { isWanted(events[$0.events.lowerBound].kind) }
+            .compactMap {
+                CauseFinder(events: events).cause(of: $0, in: events).event.map(\.kind)
+            }
     }
 
     private static func isLoss(_ kind: Event.Kind, from: NodeID, to: NodeID) -> Bool {
@@ -65,7 +69,7 @@ struct NetworkCauseTests {
             let model = modelAfter(start + blow + "\nrun 1s", nodes: 3)
             let events = model.history.events
             let row = try #require(
-                model.story.rows.first { row in
+                model.state.story.rows.first { row in
                     row.events.contains {
                         events[$0].kind.isMissedQuorum
                     }

@@ -1,11 +1,14 @@
-import TestSupport
-@testable import SideViews
-import RaftSim
 import ContentLibrary
 import Narrators
+import RaftSim
 import TerminalUI
+import TestSupport
 import Testing
 
+@testable import Controls
+@testable import Panes
+@testable import SideViews
+@testable import UIState
 @testable import Visualizer
 
 @Suite("Why there is no leader: the votes")
@@ -66,19 +69,19 @@ struct WhyElectionTests {
     func promptOverPage() {
         var model = Self.split()
         press("W", on: &model)
-        #expect(model.input.overlay != nil)
+        #expect(model.modes.overlay != nil)
         press(":", on: &model)
-        #expect(model.input.overlay == nil && model.input.prompt?.kind == .command)
+        #expect(model.modes.overlay == nil && model.modes.prompt?.kind == .command)
         model.handle(.escape)
         press("W/", on: &model)
-        #expect(model.input.overlay == nil && model.input.prompt?.kind == .search)
+        #expect(model.modes.overlay == nil && model.modes.prompt?.kind == .search)
     }
 
     @Test("a denied vote has its own label in the history")
     func refusedVote() throws {
         var model = Self.split()
         model.perform("run until n1.role == follower and n4.role == follower within 100ms")
-        let readings = model.story.rows.map {
+        let readings = model.state.story.rows.map {
             EventRowViewModel($0, of: model.history.events, model.l10n)
         }
         let labels = readings.compactMap(\.arrow).filter { $0.to == NodeID(1) }

@@ -2,6 +2,9 @@ import RaftSim
 import TerminalUI
 import Testing
 
+@testable import Controls
+@testable import Panes
+@testable import UIState
 @testable import Visualizer
 
 @Suite("Navigating with why questions")
@@ -13,11 +16,11 @@ struct WhyNavigationTests {
 
     /// The selected row's sentence.
     private func selected(_ model: Model) -> String {
-        model.selectedRow.map { model.headline(of: model.story.rows[$0]) } ?? ""
+        model.state.selectedRow.map { model.state.headline(of: model.state.story.rows[$0]) } ?? ""
     }
 
     private func page(_ model: Model) -> String {
-        guard let page = model.input.page else { return "" }
+        guard let page = model.modes.page else { return "" }
         return ([page.title] + page.lines).joined(separator: "\n")
     }
 
@@ -33,7 +36,7 @@ struct WhyNavigationTests {
             var model = start
             ask(question, &model)
             #expect(selected(model).contains(answer), "\(question)")
-            #expect(model.history.moves < start.history.moves && model.input.overlay == nil)
+            #expect(model.history.moves < start.history.moves && model.modes.overlay == nil)
             #expect(model.selection.focus == .why)
             model.handle(.character("u"))
             #expect(model.history.place == start.history.place, "\(question)")
@@ -178,14 +181,14 @@ struct WhyNavigationTests {
         #expect(
             model.input.notice?.isError == true
                 && model.input.notice?.text.contains("expected") == true)
-        #expect(model.history.place == place && model.input.overlay == nil)
+        #expect(model.history.place == place && model.modes.overlay == nil)
     }
 
     @Test("tab completes questions")
     func completion() {
-        #expect(PromptQuery.completions(of: "why v") == ["vote"])
-        #expect(PromptQuery.completions(of: "why stepped ") == ["down"])
-        #expect(PromptQuery.completions(of: "wh") == ["why"])
+        #expect(Query.completions(of: "why v") == ["vote"])
+        #expect(Query.completions(of: "why stepped ") == ["down"])
+        #expect(Query.completions(of: "wh") == ["why"])
     }
 
     @Test("a question reaches events that are no longer in memory")

@@ -3,10 +3,13 @@ import TerminalUI
 import TestSupport
 import Testing
 
+@testable import Controls
 @testable import Debugger
 @testable import Narrators
 @testable import NodeTable
+@testable import Panes
 @testable import SideViews
+@testable import UIState
 @testable import Visualizer
 
 @Suite("The pages of a chain of causes")
@@ -73,7 +76,7 @@ struct WhyPageTests {
         var model = try calmModel("nodes=3 disk=1ms", lines + "run until n1.commit == 4")
         model.selection.focus = .why
         model.followCause()
-        let why = WhyViewModel(try #require(model.explainedRowNumber), in: model)
+        let why = WhyViewModel(try #require(model.state.explainedRowNumber), in: model)
         #expect(why.sentence.hasSuffix("appends through entry 4 from term 1"))
         let number = try #require(why.causeSentence.firstMatch(of: /m(\d+)/).flatMap { Int($0.1) })
         let message = try MessageHistory(of: number, in: model.history).flight?.message
@@ -86,12 +89,12 @@ struct WhyPageTests {
         let lines = "campaign n1;run 200ms;crash n1;run until leader within 60s"
         var model = try calmModel("nodes=3 disk=1ms rules=tinykv", lines)
         var pages: [WhyViewModel] = []
-        for row in model.story.rows.indices where model.story.rows[row].time.microseconds < 200_000
-        {
+        for row in model.state.story.rows.indices
+        where model.state.story.rows[row].time.microseconds < 200_000 {
             model.select(row: row)
             model.selection.focus = .why
             model.followCause()
-            pages.append(WhyViewModel(try #require(model.explainedRowNumber), in: model))
+            pages.append(WhyViewModel(try #require(model.state.explainedRowNumber), in: model))
         }
         #expect(pages.contains { $0.sentence == "n1 appends entry 6 from term 6" })
         let beats = pages.filter { $0.sentence.contains("MsgHeartbeat") }

@@ -3,12 +3,15 @@ import TerminalUI
 import TestSupport
 import Testing
 
+@testable import Controls
+@testable import Panes
+@testable import UIState
 @testable import Visualizer
 
 @Suite("Keys explain the selection")
 struct WhySelectionTests {
     private func page(_ model: Model) -> String {
-        guard let page = model.input.page else { return "" }
+        guard let page = model.modes.page else { return "" }
         return ([page.title] + page.lines).joined(separator: "\n")
     }
 
@@ -30,7 +33,7 @@ struct WhySelectionTests {
     @Test("why not for a conflicting entry names its holder and the committed entry")
     func replaced() throws {
         var (model, old) = try Self.twoLeaders()
-        model.selectedNode = old
+        model.state.selectedNode = old
         model.selection.logCursor = 2
         press("W", on: &model)
         let text = page(model)
@@ -45,7 +48,7 @@ struct WhySelectionTests {
         model.perform("propose leader put z 3")
         model.perform("run 3ms")
         let leader = try #require(model.world.leader.flatMap(model.world.node))
-        model.selectedNode = leader.id
+        model.state.selectedNode = leader.id
         model.selection.logCursor = leader.peer.raft.log.entries.lastIndex
         press("W", on: &model)
         let text = page(model)
@@ -57,11 +60,13 @@ struct WhySelectionTests {
     func committed() throws {
         var (model, _) = try Self.twoLeaders()
         let leader = try #require(model.world.leader)
-        model.selectedNode = leader
+        model.state.selectedNode = leader
         model.selection.logCursor = 2
         press("W", on: &model)
-        #expect(model.input.overlay == nil)
-        #expect(model.explainedRow.map { model.headline(of: $0) }?.contains("commit") == true)
+        #expect(model.modes.overlay == nil)
+        #expect(
+            model.state.explainedRow.map { model.state.headline(of: $0) }?.contains("commit")
+                == true)
     }
 
     @Test("enter on a node opens its details, for a stale, a current and a crashed leader")
@@ -70,14 +75,14 @@ struct WhySelectionTests {
         let leader = try #require(model.world.leader)
         model.perform("break figure-8 \(old)")
         model.selection.focus = .nodes
-        model.selectedNode = old
+        model.state.selectedNode = old
         press("\n", on: &model)
         var text = page(model)
         #expect(text.hasPrefix("Node \(old)\nRole: stale leader\nPersistent state: currentTerm 1,"))
         #expect(text.contains("entry 2: in conflict with \(leader)'s log"))
         #expect(text.contains("isolated from ") && text.contains("figure-8: "))
         press("⎋", on: &model)
-        model.selectedNode = leader
+        model.state.selectedNode = leader
         press("\n", on: &model)
         text = page(model)
         #expect(text.contains(" until its next heartbeat"))

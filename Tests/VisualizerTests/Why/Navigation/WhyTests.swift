@@ -4,6 +4,9 @@ import TerminalUI
 import TestSupport
 import Testing
 
+@testable import Controls
+@testable import Panes
+@testable import UIState
 @testable import Visualizer
 
 @Suite("Why")
@@ -41,7 +44,7 @@ struct WhyTests {
         let model = modelAfter(session)
         let finder = CauseFinder(events: model.history.events)
         var found = 0
-        for row in model.story.rows where row.events.lowerBound > 0 {
+        for row in model.state.story.rows where row.events.lowerBound > 0 {
             let cause = finder.cause(of: row, in: model.history.events)
             guard let event = cause.event else { continue }
             found += 1
@@ -50,15 +53,15 @@ struct WhyTests {
                 #expect(event.node == from)
             }
         }
-        #expect(found > model.story.rows.count / 2)
+        #expect(found > model.state.story.rows.count / 2)
     }
 
     @Test(
         "the pane shows only complete sentences at every size", arguments: sample(2, of: sessions))
     func whole(_ session: String) {
         var model = modelAfter(session)
-        for row in sample(4, of: model.story.rows.indices) {
-            model.selectedRow = row
+        for row in sample(4, of: model.state.story.rows.indices) {
+            model.state.selectedRow = row
             let paragraphs = WhyView(model: model).paragraphs
             for (columns, rows) in [(78, 2), (78, 3), (33, 20), (33, 8), (118, 36)] {
                 let lines = WhyPage(paragraphs, columns: columns, rows: rows, .unicode).lines
@@ -86,23 +89,23 @@ struct WhyTests {
     @Test("w follows effects to their causes, and esc retraces the path")
     func walk() {
         var model = modelAfter("run until leader\nrun 1ms")
-        let start = model.selectedRow
+        let start = model.state.selectedRow
         let detail = model.playback.detail
         model.handle(.character("w"))
-        #expect(model.selection.focus == .why && model.selectedRow == start)
+        #expect(model.selection.focus == .why && model.state.selectedRow == start)
         var rows: [Int] = []
         for _ in 0..<2 {
             model.handle(.character("w"))
-            rows.append(model.selectedRow ?? -1)
+            rows.append(model.state.selectedRow ?? -1)
         }
         #expect(rows == rows.sorted(by: >) && Set(rows).count == 2)
-        let first = model.story.rows[rows[1]]
+        let first = model.state.story.rows[rows[1]]
         #expect(model.history.events[first.events.lowerBound].kind.isElectionTimeout)
         for expected in [rows[0], nil] {
             model.handle(.escape)
-            #expect(model.selectedRow == expected)
+            #expect(model.state.selectedRow == expected)
         }
-        #expect(model.selectedRow == start && model.playback.detail == detail)
+        #expect(model.state.selectedRow == start && model.playback.detail == detail)
     }
 
     @Test("user input has no cause, and w says so")
@@ -121,11 +124,11 @@ struct WhyTests {
         model.handle(.escape)
         #expect(!model.selection.isZoomed)
         model = modelAfter("run until leader")
-        model.pin(.rows)
+        model.state.pin(.rows)
         model.handle(.character("w"))
         #expect(screen(of: model).text.contains("Caused by"))
         model.handle(.escape)
-        #expect(model.selection.focus == .nodes && model.layout?.rect(of: .history) != nil)
+        #expect(model.selection.focus == .nodes && model.state.layout?.rect(of: .history) != nil)
     }
 
     @Test("wherever playback is paused, the first lines show the current headline")
@@ -136,7 +139,7 @@ struct WhyTests {
             playing.elapse(microseconds: 100_000)
             var model = playing
             press(" ", on: &model)
-            let headline = model.headline
+            let headline = model.state.headline
             let lines = screen(of: model).text.split(separator: "\n")
             #expect(lines[0].hasPrefix(" " + headline.text))
             #expect(lines[1].hasPrefix(" " + headline.more) || headline.more.isEmpty)

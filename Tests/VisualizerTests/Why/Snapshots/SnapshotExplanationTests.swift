@@ -1,10 +1,13 @@
-@testable import SideViews
 import RaftSim
 import TerminalUI
 import TestSupport
 import Testing
 
+@testable import Controls
 @testable import Narrators
+@testable import Panes
+@testable import SideViews
+@testable import UIState
 @testable import Visualizer
 
 @Suite("Explanations of compaction and snapshots")

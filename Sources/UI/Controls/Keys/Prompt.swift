@@ -1,0 +1,241 @@
+import Debugger
+import Narrators
+import RaftSim
+import TerminalUI
+import UIState
+
+/// The line that the user types, with editing, command history, completion and paste.
+package struct Prompt: Mode, Hashable, Sendable {
+    package enum Kind: Hashable, Sendable {
+        case command, search
+        case propose(NodeID)
+        /// Asks which node an action is for. Typing the node's digit performs it.
+        case node(Action)
+        /// The nodes marked for one side; enter partitions them from the others.
+        case partition(NodeSet)
+        case mark
+        case goToMark
+        /// Asks for a new name for the branch with this name.
+        case rename(String)
+        /// Nodes, kinds and words of the rows to show.
+        case filter
+        /// The new text of an action or a caption; nil asks for an action to insert.
+        case edit(PastEntry?)
+    }
+
+    package private(set) var kind: Kind
+    package var field: TextField
+    /// How far back in the command history the line is; nil for the line being typed.
+    private var historyOffset: Int?
+
+    /// The end of the line that typing replaces; empty once the user has edited it.
+    package private(set) var suggestion: String
+    /// Whether a mistyped command stays to be corrected. It does once the user has edited this
+    /// line, which never happens in linear mode.
+    package private(set) var keepsTypo = false
+    /// Whether the line has stayed after an error, and no key has followed.
+    package var isRejected = false
+
+    package init(_ kind: Kind, text: String = "", suggestion: String = "") {
+        self.kind = kind
+        self.suggestion = suggestion
+        field = TextField(text + suggestion)
+    }
+
+    private mutating func removeSuggestion() {
+        if !suggestion.isEmpty { field = TextField(String(field.text.dropLast(suggestion.count))) }
+        suggestion = ""
+    }
+
+    package var layer: ModeLayer { .prompt }
+
+    /// Whether the line is, or may yet become, a caption, a question or a mark. Playback waits for
+    /// those, because they are about the moment at which the user began to type.
+    package var mayBeCaption: Bool {
+        guard kind == .command else { return kind == .mark }
+        return ["say ", "ask ", "mark "].contains {
+            $0.hasPrefix(field.text) || field.text.withPlainSpaces.hasPrefix($0)
+        }
+    }
+
+    /// The line to act on. Free text stays as it was typed.
+    package var enteredText: String {
+        switch kind {
+        case .command, .propose, .filter: field.text.withPlainSpacesBetweenWords
+        case .edit(let entry) where entry?.narrated == nil: field.text.withPlainSpacesBetweenWords
+        case .edit, .search, .node, .partition, .mark, .goToMark, .rename: field.text
+        }
+    }
+
+    package mutating func handle(_ key: Key, in state: ScreenState) -> [Effect]? {
+        // A user who hasn't noticed that the line stayed begins the next one as usual.
+        if isRejected, key == .character(":") {
+            self = Prompt(kind)
+            return []
+        }
+        isRejected = false
+        // No command begins with a blank, so that continues the suggestion.
+        if case .character(let typed) = key, typed != " " { removeSuggestion() }
+        let effects: [Effect]? = edit(with: key, in: state)
+        if effects != nil { suggestion = "" }
+        keepsTypo = true
+        return effects
+    }
+
+    private mutating func edit(with key: Key, in state: ScreenState) -> [Effect]? {
+        let nodeCount = state.world.nodes.count
+        if case .node(let action) = kind {
+            if [.escape, .control("c"), .backspace].contains(key) { return [.close] }
+            return key.node(among: nodeCount).map { [.close, .triggerAt($0, action)] }
+        }
+        switch key {
+        case .escape, .control("c"): return [.close]
+        case .backspace where field.isEmpty: return [.close]
+        case .enter: return [.close, .accept(self)]
+        case .up, .control("p"): recall(from: state.input.commandHistory, by: 1)
+        case .down, .control("n"): recall(from: state.input.commandHistory, by: -1)
+        case .tab: complete(in: state)
+        default:
+            guard case .partition(var side) = kind else { return field.handle(key) ? [] : nil }
+            guard let node = key.node(among: nodeCount) else { return nil }
+            if side.contains(node) { side.remove(node) } else { side.insert(node) }
+            kind = .partition(side)
+        }
+        return []
+    }
+
+    /// A click on a node answers a prompt that asks for a node. Other prompts ignore the mouse.
+    package func handle(mouse event: MouseEvent, in state: ScreenState) -> [Effect]? {
+        guard case .node(let action) = kind, event.kind == .click,
+            case .cluster(.node(let node))? = RootView(state).target(at: event.point)
+        else { return [] }
+        return [.close, .triggerAt(node, action)]
+    }
+
+    /// Draws the completions, unless they would cover an overlay. `BottomLine` draws the line.
+    package func render(_ state: ScreenState, in screen: Rect, on buffer: inout ScreenBuffer) {
+        guard kind == .command, !state.openModes.hasOverlay else { return }
+        CompletionView(state: state, prompt: self).render(in: screen.dropLast(rows: 1), on: &buffer)
+    }
+
+    private mutating func recall(from history: [String], by change: Int) {
+        // Down does nothing unless an earlier line is being shown.
+        guard kind == .command, !history.isEmpty, historyOffset != nil || change > 0 else { return }
+        let offset = min((historyOffset ?? -1) + change, history.count - 1)
+        historyOffset = offset < 0 ? nil : offset
+        field = offset < 0 ? TextField() : TextField(history[history.count - 1 - offset])
+    }
+
+    // MARK: Completion
+
+    /// Words that may complete the last word of a command line.
+    static func completions(of line: String, themes: ThemeChoices) -> [String] {
+        guard !line.isEmpty else { return [] }
+        let found =
+            Grammar.completions(of: line) + Query.completions(of: line)
+            + themes.completions(of: line)
+        return found.uniqued()
+    }
+
+    private mutating func complete(in state: ScreenState) {
+        switch kind {
+        case .command: completeCommand(state.preferences.themes)
+        case .edit(let entry) where entry?.narrated == nil:
+            completeCommand(state.preferences.themes)
+        case .goToMark: completeMark(among: state.marksHere.map { $0.name })
+        case .edit, .search, .propose, .node, .partition, .mark, .rename, .filter: break
+        }
+    }
+
+    private mutating func completeCommand(_ themes: ThemeChoices) {
+        let text = field.text
+        let found = Prompt.completions(of: text, themes: themes)
+        guard let shared = found.commonPrefix else { return }
+        let start = text.lastIndex(of: " ").map { text.index(after: $0) } ?? text.startIndex
+        if found.count == 1 {
+            field = TextField(text[..<start] + shared + " ")
+        } else if shared.count > text[start...].count {
+            field = TextField(text[..<start] + shared)
+        }
+    }
+
+    private mutating func completeMark(among names: [String]) {
+        let text = field.text
+        guard let shared = names.filter({ $0.hasPrefix(text) }).commonPrefix else { return }
+        field = TextField(shared)
+    }
+
+    // MARK: Paste
+
+    /// Inserts pasted text. A trailing line break is dropped, so that the user can review the text
+    /// before pressing enter. Only the command prompt keeps several lines.
+    package mutating func handle(paste text: String, in state: ScreenState) -> [Effect]? {
+        if case .partition = kind {
+            return text.filter { $0.isNumber }.map { .resend(.character($0)) }
+        }
+        removeSuggestion()
+        let last = text.lastIndex { !$0.isNewline && $0 != " " }
+        let trimmed = last.map { String(text[...$0]) } ?? ""
+        keepsTypo = true
+        let excess = field.insert(kind == .command && !isInCaption ? trimmed : trimmed.unwrapped)
+        guard excess > 0 else { return [] }
+        return [.show(.error(state.l10n.say("notice.pasteTooLong", count: excess)))]
+    }
+
+    /// Whether the user has begun a caption, which pasted lines then continue.
+    package var isInCaption: Bool {
+        let line: String = field.text
+        return kind == .command && !line.contains("\n" as Character)
+            && ["say", "ask"].contains(line.commandWord)
+    }
+
+    /// The commands in pasted lines. Each has a line, but `logs` takes all that follow it, up to
+    /// one that begins like `:run`.
+    package static func commands(in text: String) -> [String] {
+        var commands: [String] = []
+        for line in text.split(separator: "\n" as Character) {
+            let opensPrompt: Bool = line.first == ":" && line.dropFirst().first?.isLetter == true
+            if commands.last.flatMap(Query.init(startOf:))?.takesWholeText == true, !opensPrompt {
+                commands[commands.count - 1] += "\n" + String(line)
+            } else {
+                commands.append(String(line))
+            }
+        }
+        return commands
+    }
+
+    /// Whether a line starts like a command, a query or a comment.
+    package static func looksLikeCommand(_ line: Substring) -> Bool {
+        let word = String(line.prefix { !$0.isWhitespace })
+        return "@#".contains(line.first ?? " ") || Grammar.row(named: word) != nil
+            || Query(rawValue: word) != nil
+    }
+}
+
+extension Key {
+    /// The node whose digit this key is; nil for other keys.
+    fileprivate func node(among count: Int) -> NodeID? {
+        guard case .character(let character) = self, let number = character.wholeNumberValue,
+            (1...count).contains(number)
+        else { return nil }
+        return NodeID(number)
+    }
+}
+
+extension [String] {
+    /// The longest prefix of all the strings; nil if there are none.
+    fileprivate var commonPrefix: String? {
+        first.map { first in
+            dropFirst().reduce(first) { String(zip($0, $1).prefix { $0 == $1 }.map { $0.0 }) }
+        }
+    }
+}
+
+extension String {
+    /// The rest of a line after its first `count` words.
+    package func after(words count: Int) -> Substring {
+        (0..<count).reduce(self[...]) { rest, _ in
+            rest.drop { $0.isWhitespace }.drop { !$0.isWhitespace }
+        }
+    }
+}

@@ -1,0 +1,105 @@
+import Debugger
+import Narrators
+import Panes
+import PictureParts
+import RaftSim
+import SideViews
+import TerminalUI
+import UIState
+
+extension RootView {
+    /// What a click at `point` hits; nil if nothing is there.
+    package func target(at point: Point) -> PointerTarget? {
+        guard let layout = state.layout else { return nil }
+        let opening = OpeningView(state, layout)
+        if ClockView(state: state).area(in: layout.clockRow).contains(point) {
+            return .action(
+                state.isPresenting || state.lessonState.shownTour != nil ? .nextStop : .playOrPause)
+        }
+        if layout.bottom.contains(point) {
+            return BottomLine(state: state, modes: modes, isOpening: opening?.offersKeys == true)
+                .target(at: point, in: layout.bottom)
+        }
+        if let opening, opening.area.contains(point) {
+            return opening.action(at: point).map(PointerTarget.action)
+        }
+        if layout.viewNames.contains(point),
+            let name = ViewNames(state, in: layout.viewNames).target(at: point)
+        {
+            return name
+        }
+        if layout.tabs.contains(point) {
+            let tabs = TabLine(state: state, layout: layout).tabs(in: layout.tabs)
+            return tabs.first { $0.rect.contains(point) }.map { .tab($0.pane) }
+        }
+        guard let slot = layout.slot(at: point) else { return nil }
+        let inside = layout.inside(slot)
+        guard inside.contains(point) else { return .pane(slot.pane) }
+        return target(at: point, of: slot.pane, in: inside, layout) ?? .pane(slot.pane)
+    }
+
+    private func target(at point: Point, of pane: PaneName, in inside: Rect, _ layout: ScreenLayout)
+        -> PointerTarget?
+    {
+        switch pane {
+        case .nodes: return picture?.target(at: point).map(PointerTarget.cluster)
+        case .time:
+            let area: Rect = StatusLine(state.pictured, layout).leaving(inside)
+            return TimelineView(state, in: area).target(at: point)
+        case .messages where state.selection.side == .messages:
+            return MessagesView(context: state.sideContext).message(at: point, in: inside).map {
+                .cluster(.message($0))
+            }
+        case .history:
+            let (lines, past) = history.shownLines(in: inside)
+            guard past.contains(point), point.y - past.y < lines.count else { return nil }
+            switch lines[point.y - past.y] {
+            case .row(let row): return .row(row)
+            case .entry(let entry): return .pastEntry(entry)
+            }
+        case .messages, .snapshots, .why, .invariants, .log: return nil
+        }
+    }
+
+    private var picture: (any Picture)? { state.layout.flatMap(state.pictured.picture) }
+
+    private var history: HistoryView { HistoryView(state, state.layout) }
+
+    /// The position of the terminal's cursor: in the prompt if one is open, otherwise on the
+    /// selection in the focused pane.
+    /// - Parameter drawn: this frame's picture, which saves building it again.
+    package func cursor(in rect: Rect, drawn: (any Picture)? = nil) -> Point? {
+        if modes.prompt != nil {
+            return BottomLine(state: state, modes: modes).cursor(in: rect.row(rect.height - 1))
+        }
+        guard modes.overlay == nil else { return nil }
+        let isInTable = state.selection.focus == .log || state.selectedNode != nil
+        switch state.selection.focus {
+        case .nodes, .log: return isInTable ? (drawn ?? picture)?.cursor : nil
+        case .messages where state.selection.message != nil:
+            if let point = (drawn ?? picture)?.cursor { return point }
+        default: break
+        }
+        return selection(in: state.selection.focus)
+    }
+
+    /// The position of the menu's subject, which is the selected message or else a node; nil if it
+    /// is not visible.
+    var menuSubject: Point? {
+        state.messageInFocus == nil || !state.isAmongMessages
+            ? picture?.point(of: state.target) : selection(in: .messages)
+    }
+
+    private func selection(in pane: PaneName) -> Point? {
+        guard let inside = state.inside(of: pane) else { return nil }
+        switch pane {
+        case .messages where state.selection.side == .messages:
+            return MessagesView(context: state.sideContext).cursor(in: inside)
+        case .history:
+            let (lines, past) = history.shownLines(in: inside)
+            let index = HistoryLine.selected(in: state).flatMap(lines.lastIndex)
+            return index.map { Point(x: past.x, y: past.y + $0) }
+        case .nodes, .log, .messages, .snapshots, .why, .invariants, .time: return nil
+        }
+    }
+}
