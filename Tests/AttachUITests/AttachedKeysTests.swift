@@ -168,7 +168,7 @@ struct AttachedKeysTests {
         let screen = try AttachedScreen(after: "elect")
         let sentences = ["ww", "w"].map { keys in
             screen.press(keys)
-            return screen.model.state.explainedRow.map(screen.model.state.headline)
+            return screen.model.state.explainedRow.map(screen.model.headline)
         }
         #expect(
             sentences == [

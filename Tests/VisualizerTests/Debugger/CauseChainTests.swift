@@ -23,8 +23,8 @@ struct CauseChainTests {
         #expect(model.history.action(atMove: end.moves.lowerBound)?.given.description == "crash n1")
         for link in chain.links {
             press("w", on: &model)
-            while model.isSearching { model.advanceSearch() }
-            let shown = WhyViewModel(try #require(model.state.explainedRowNumber), in: model)
+            while model.state.isSearching { model.advanceSearch() }
+            let shown = WhyViewModel(try #require(model.state.explainedRowNumber), in: model.state)
             #expect(WhyViewModel(link).sentence == shown.sentence)
             #expect(WhyViewModel(link).causeSentence == shown.causeSentence)
         }

@@ -3,6 +3,7 @@ import RaftSim
 import TestSupport
 import Testing
 
+@testable import LinearUI
 @testable import Controls
 @testable import Debugger
 @testable import Panes
@@ -27,7 +28,7 @@ struct CauseCheckTests {
     }
 
     private func page(_ model: Model) -> String {
-        LinearHistoryPresenter(model).why().joined(separator: "\n")
+        LinearHistoryPresenter(model.state).why().joined(separator: "\n")
     }
 
     private static let confirmed: [[String]] = [
@@ -207,11 +208,11 @@ struct CauseCheckTests {
     @Test("the picture follows the chain, and esc cancels the check and brings the present back")
     func picture() throws {
         var model = try chain("crash n1; run 400ms; restart n1; run 100ms", from: "wins a")
-        #expect(model.isSearching && model.history.isAtTip)
+        #expect(model.state.isSearching && model.history.isAtTip)
         #expect(screen(of: model).text.hasPrefix("  n1 crashes"))
         #expect(!screen(of: model).text.contains("LEADER"))
         press("⎋", on: &model)
-        #expect(!model.isSearching)
+        #expect(!model.state.isSearching)
         press("⎋⎋", on: &model)
         #expect(screen(of: model).text.contains("LEADER"))
     }
@@ -224,8 +225,8 @@ struct CauseCheckTests {
         for seed in 1...tiered(fast: 2, extended: 40) {
             var random = Random(seed: UInt64(seed))
             let start = session(seed: seed, rules: rules, &random)
-            let rows = start.story.rows.indices.map {
-                ($0, start.story.events[start.story.rows[$0].headline])
+            let rows = start.state.story.rows.indices.map {
+                ($0, start.state.story.events[start.state.story.rows[$0].headline])
             }
             var topics: Set<String> = []
             for (row, event) in rows.reversed() {
@@ -371,10 +372,10 @@ extension Model {
     fileprivate mutating func followChain(from row: Int) {
         select(row: row)
         selection.focus = .why
-        for _ in 0..<20 where !isSearching { followCause() }
+        for _ in 0..<20 where !state.isSearching { followCause() }
     }
 
-    fileprivate mutating func finishCheck() { while isSearching { advanceSearch() } }
+    fileprivate mutating func finishCheck() { while state.isSearching { advanceSearch() } }
 }
 
 extension Event {

@@ -31,7 +31,7 @@ struct ForecastTests {
         var model = start
         for key in keys {
             press(String(key), on: &model)
-            while model.isSearching { model.advanceSearch() }
+            while model.state.isSearching { model.advanceSearch() }
         }
         #expect(model.history.place != start.history.place)
         #expect(try isCurrent(model))

@@ -116,7 +116,7 @@ struct JumpHistoryTests {
     func noticeAge() {
         // One frame every tenth of a second; a notice lasts four seconds.
         let wait = [Key?](repeating: nil, count: 30)
-        var time = 0
+        var time: Microseconds = 0
         var app = App(
             model: lived(),
             terminal: InMemoryTerminal(
@@ -295,7 +295,7 @@ struct JumpHistoryTests {
         var model = modelWithLeader("crash n1\nrun 400ms")
         let original = model.history.place
         press("=j-", on: &model)
-        while model.isSearching { model.advanceSearch() }
+        while model.state.isSearching { model.advanceSearch() }
         press("⎋", on: &model)
         #expect(
             model.history.current != original.branch && screen(of: model).text.contains("u undo"))

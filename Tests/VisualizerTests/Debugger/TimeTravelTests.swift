@@ -153,7 +153,7 @@ struct TimeTravelTests {
         for _ in 0..<12 {
             press("s", on: &model)
             let changes = try #require(model.playback.changes)
-            let table = try #require(model.state.layout.flatMap { NodeTableView(model, $0) })
+            let table = try #require(model.state.layout.flatMap { NodeTableView(model.state, $0) })
             let (screen, columns) = (screen(of: model), table.slots.card.text)
             for node in model.world.nodes {
                 let y = try #require(table.point(of: node.id)).y

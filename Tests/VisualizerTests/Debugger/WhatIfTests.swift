@@ -42,7 +42,7 @@ struct WhatIfTests {
 
     private func change(_ line: String, to new: String?, in model: inout Model) throws {
         model.change(try entry(line, in: model), to: new)
-        while model.isSearching { model.advanceSearch() }
+        while model.state.isSearching { model.advanceSearch() }
     }
 
     private func reopened(_ model: inout Model) throws -> Walkthrough {
@@ -105,7 +105,7 @@ struct WhatIfTests {
             let edit: (PastEntry?, String?) =
                 round % 2 == 0 ? (entry, model.state.text(of: entry)) : pick(edits)
             model.change(edit.0, to: edit.1)
-            while model.isSearching { model.advanceSearch() }
+            while model.state.isSearching { model.advanceSearch() }
             let new = try state(of: model.history.branch.name, in: model.runner)
             if round % 2 == 0 {
                 #expect(model.history.branch.name != parent && new == states[parent])
@@ -237,7 +237,7 @@ struct WhatIfTests {
         var model = recorded("crash n5\nrun 30s")
         let place = model.history.place
         press("=⇞-", on: &model)
-        #expect(model.isSearching)
+        #expect(model.state.isSearching)
         press("⎋", on: &model)
         #expect(model.history.place == place && model.history.branches.count == 1)
         #expect(try reopened(&model).runner.history?.branches.count == 1)
@@ -400,7 +400,7 @@ struct WhatIfTests {
     func twoCuts() {
         var model = recorded("campaign n1\nrun 99ms\ncut n1 -> n2\ncut n3 -> n2")
         press("w-", on: &model)
-        while model.isSearching { model.advanceSearch() }
+        while model.state.isSearching { model.advanceSearch() }
         #expect(screen(of: model).text.contains("Without \"cut n1 -> n2\" and 1 more,"))
         #expect(screen(of: model).text.contains("without cut n1 -> n2 and 1 more"))
     }

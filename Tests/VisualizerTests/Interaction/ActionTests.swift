@@ -17,11 +17,11 @@ struct ActionTests {
         _ model: Model, _ keys: [Key?], size: Size = Size(width: 120, height: 40),
         pace: Int = 0, write: @escaping (RecordingChunk) -> Void = { _ in }
     ) -> App<InMemoryTerminal> {
-        var time = 0
+        var time: Microseconds = 0
         var app = App(
             model: model, terminal: InMemoryTerminal(size: size, keys: keys),
             clock: {
-                time += pace
+                time += Microseconds(pace)
                 return time
             },
             write: {
@@ -46,7 +46,7 @@ struct ActionTests {
         let fixture = ActionFixture.of(action)
         let model = model(after: fixture.before, on: try fixture.model())
         var commands = [action.intent(in: model.state).command].compactMap { $0 }
-        for item in ActionMenuViewModel(model: model).items where item.disabledReason == nil {
+        for item in ActionMenuViewModel(state: model.state).items where item.disabledReason == nil {
             if case .command(let command) = item.effect { commands.append(command) }
             if case .commands(let several) = item.effect { commands += several }
         }
@@ -66,7 +66,7 @@ struct ActionTests {
             // The digits of a partition and the text typed at a prompt are ordinary keys.
             let typed = scene.typed.map { ActionFixture.keys($0 + "\n") } ?? []
             let before = model(after: scene.before, on: start)
-            #expect(action.disabledReason(in: before) == nil)
+            #expect(action.disabledReason(in: before.state) == nil)
             let after = model(after: scene.before + key + typed, on: start)
             #expect(scene.holds(before, after), "\(action) by \(name)")
             let isError = after.input.notice?.isError == true
@@ -153,7 +153,7 @@ struct ActionTests {
         var text: [String] = []
         let watch = FrameCheckingTerminal(
             Size(width: 120, height: 40), ActionTests.keys(seed: UInt64(seed), count: count))
-        var time = 0
+        var time: Microseconds = 0
         var app = App(
             model: start, terminal: watch,
             clock: {

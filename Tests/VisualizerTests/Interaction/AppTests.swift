@@ -5,13 +5,15 @@ import TestSupport
 import Testing
 import Visualizer
 
+@testable import UIState
+
 @Suite("The app's basic interactions")
 struct AppTests {
     /// Runs the app on `keys`, a tenth of a second apart.
     private func run(_ keys: [Key?], nodes: Int = 5, size: Size = Size(width: 80, height: 24))
         -> App<InMemoryTerminal>
     {
-        var time = 0
+        var time: Microseconds = 0
         var app = App(
             model: Model(setup: ClusterSetup(nodeCount: nodes), size: size),
             terminal: InMemoryTerminal(size: size, keys: keys),

@@ -130,7 +130,7 @@ struct ComparisonClaimTests {
         var (lines, actions): ([String], [(line: Int, move: Int)]) = ([], [])
         for line in script {
             let count = model.history.journal.count
-            _ = model.state.commands.run(model.parse(line), in: &model.runner)
+            _ = model.state.commands.run(model.state.parse(line), in: &model.runner)
             let isAction = model.history.journal.count > count
             if isAction { actions.append((lines.count, model.history.moves)) }
             if isAction || line.hasPrefix("run") { lines.append(line) }
@@ -138,7 +138,7 @@ struct ComparisonClaimTests {
         let chosen: Int? = choose(actions.map { lines[$0.line] })
         let removed = actions[try #require(chosen)]
         model.change(PastEntry(moves: removed.move...removed.move), to: nil)
-        while model.isSearching { model.advanceSearch() }
+        while model.state.isSearching { model.advanceSearch() }
         let sides = try #require(model.modes.overlay?.unwrapped(as: ComparisonOverlay.self)).sides
         var edited = lines
         edited.remove(at: removed.line)

@@ -2,6 +2,7 @@ import RaftSim
 import TestSupport
 import Testing
 
+@testable import LinearUI
 @testable import Controls
 @testable import Panes
 @testable import SideViews
@@ -23,12 +24,12 @@ struct ExtremeValueTests {
         let start: Model = modelAfter(
             "campaign n1\nrun 50ms\npropose n1 put x 1\nrun 5ms", nodes: 3)
         let before: String = screen(of: start).text
-        for query in Query.table {
+        for name in Query.allCases.map(\.name) + LinearQuery.table.map(\.name) {
             for argument in Self.arguments {
-                let line = "\(query.name) \(argument.replacing("#", with: "\(number)"))"
+                let line = "\(name) \(argument.replacing("#", with: "\(number)"))"
                 var app = LinearApp(model: start)
                 #expect(app.answer(line) != [], "\(line)")
-                guard query.show != nil else { continue }
+                guard Query(rawValue: name) != nil else { continue }
                 var model: Model = start
                 press(":\(line)\n", on: &model)
                 #expect(screen(of: model).text != before, "\(line)")

@@ -5,6 +5,7 @@ import TerminalUI
 import TestSupport
 import Testing
 
+@testable import LinearUI
 @testable import Controls
 @testable import Panes
 @testable import SideViews
@@ -278,7 +279,7 @@ struct LinearModeTests {
             if !passesTime.contains(action) {
                 #expect(app.model.world.digest == screen.world.digest, "\(line): \(said)")
                 #expect(app.model.history.place == screen.history.place, "\(line): \(said)")
-                #expect(app.model.state.selectedNode == screen.selectedNode, "\(line)")
+                #expect(app.model.state.selectedNode == screen.state.selectedNode, "\(line)")
             }
             #expect(app.isOver == (action == .quit))
         }
@@ -312,7 +313,7 @@ struct LinearModeTests {
             let action = seen[query.name]
             #expect(action == nil, "\(query.name)")
             #expect(
-                HelpFormatter(Localizer()).linearHelp(query).hasSuffix(".")
+                LinearHelp(Localizer()).usage(on: query)[0].hasSuffix(".")
                     && query.usage.hasPrefix(query.name))
         }
     }

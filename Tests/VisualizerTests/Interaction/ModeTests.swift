@@ -25,7 +25,7 @@ struct ModeTests {
             return model
         }
 
-        func isOpen(in model: Model) -> Bool { model.activeModes[0].unwrapped(as: mode) != nil }
+        func isOpen(in model: Model) -> Bool { model.modes.active(in: model.state)[0].unwrapped(as: mode) != nil }
     }
 
     /// A cluster with a leader, a mark, several actions and two branches.
@@ -70,7 +70,7 @@ struct ModeTests {
         var model = modelAfter("run 5ms")
         model.handle(.character("g"))
         model.handle(key)
-        #expect(!model.activeModes.contains { $0.unwrapped(as: KeyChord.self) != nil })
+        #expect(!model.modes.active(in: model.state).contains { $0.unwrapped(as: KeyChord.self) != nil })
         #expect(model.input.notice?.isError != true)
     }
 
@@ -92,7 +92,7 @@ struct ModeTests {
 
         // The mouse cancels a chord, and closes nothing else.
         let survivesWheel: Bool = opening.mode != KeyChord.self
-        for slot in try #require(before.layout).slots {
+        for slot in try #require(before.state.layout).slots {
             let point = Point(x: slot.rect.x + 2, y: slot.rect.maxY - 1)
             let scrolled = after(.mouse(MouseEvent(.wheelUp, at: point)))
             #expect(opening.isOpen(in: scrolled) == survivesWheel, "over \(slot.pane)")

@@ -161,14 +161,14 @@ struct PreferencesTests {
     @Test("preferences apply unless the script sets the option")
     func preferences() {
         var plain = Model(setup: ClusterSetup())
-        plain.prefer(speed: .fraction(50), detail: .phases, words: .etcd)
+        plain.state.prefer(speed: .fraction(50), detail: .phases, words: .etcd)
         #expect(plain.playback.speed == .fraction(50))
         #expect(plain.playback.detail == .phases)
         #expect(plain.l10n.wording == .etcd)
         var setup = ClusterSetup()
         setup.options.words = .tinykv
         var told = Model(setup: setup)
-        told.prefer(speed: nil, detail: nil, words: .etcd)
+        told.state.prefer(speed: nil, detail: nil, words: .etcd)
         #expect(told.l10n.wording == .tinykv)
     }
 }

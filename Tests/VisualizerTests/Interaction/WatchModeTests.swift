@@ -6,6 +6,7 @@ import TerminalUI
 import TestSupport
 import Testing
 
+@testable import LinearUI
 @testable import Controls
 @testable import Panes
 @testable import UIState

@@ -50,7 +50,7 @@ struct AuthoringTests {
         type(
             "mark the start", "say It's n1, or \"n2\".",
             "ask Is there an answer yet? answer not yet")
-        #expect(model.hasUserCaptions)
+        #expect(model.state.hasUserCaptions)
         #expect(
             try published() == [
                 #"0 mark "the start""#, #"0 say "It's n1, or \"n2\".""#,
@@ -191,18 +191,18 @@ struct AuthoringTests {
         arguments: ["w", "ww", "dsw", "2\n", "2W", ":inspect m1\n", ":entry 1\n", "l\n"])
     mutating func openPane(keys: String) throws {
         press(":run until leader\n" + keys, on: &model)
-        while model.isSearching { model.advanceSearch() }
+        while model.state.isSearching { model.advanceSearch() }
         let seen: Model = model
         type("say Look.", "run 9ms", "say Next.")
         var reader = Model(walkthrough: try recording(), startsPresentation: true)
         press("⇟", on: &reader)
         #expect(reader.selection.focus == seen.selection.focus)
         #expect(reader.modes.overlay?.subject == seen.modes.overlay?.subject)
-        #expect(reader.explainedRow.map(reader.headline) == seen.explainedRow.map(seen.headline))
-        #expect(reader.pictured.world.steps == seen.pictured.world.steps)
+        #expect(reader.state.explainedRow.map(reader.state.headline) == seen.state.explainedRow.map(seen.state.headline))
+        #expect(reader.state.pictured.world.steps == seen.state.pictured.world.steps)
         #expect(PageFigure(sideViewOf: reader) != nil)
         press("⇟⇟", on: &reader)
-        #expect(reader.captions.map(\.text) == ["Next."] && reader.modes.overlay == nil)
+        #expect(reader.state.captions.map(\.text) == ["Next."] && reader.modes.overlay == nil)
     }
 
     @Test("a caption moves to the present moment, and one undo moves it back")
@@ -259,7 +259,7 @@ struct AuthoringTests {
                 try #require(
                     model.state.pastEntries().first { model.state.text(of: $0) == caption }))
             model.change(nil, to: action)
-            while model.isSearching { model.advanceSearch() }
+            while model.state.isSearching { model.advanceSearch() }
             return model.runner.narrationHere.filter(\.narration.isCaption).map(\.isUnchecked)
         }
         #expect(try insert("crash n3", after: "one") == [false, true, true])
@@ -288,7 +288,7 @@ struct AuthoringTests {
     mutating func checking(key: String) {
         type("campaign n1", "run 80ms", "say one", "run 50ms", "say two", "run 250ms", "say three")
         press("=kk*crash n3\n", on: &model)
-        while model.isSearching { model.advanceSearch() }
+        while model.state.isSearching { model.advanceSearch() }
         press("=k" + key, on: &model)
         #expect(model.state.captions.map(\.text) == ["(unchecked) two"])
     }

@@ -42,6 +42,6 @@ struct LessonDetourTests {
         press("x:say Mine.\n", on: &model)
         #expect(!model.state.isReadingLesson)
         model.handle(.pageDown)
-        #expect(model.state.isReadingLesson && model.hasUserCaptions)
+        #expect(model.state.isReadingLesson && model.state.hasUserCaptions)
     }
 }

@@ -3,6 +3,7 @@ import TerminalUI
 import TestSupport
 import Testing
 
+@testable import LinearUI
 @testable import Controls
 @testable import Panes
 @testable import UIState
@@ -150,7 +151,7 @@ struct LessonListTests {
         for _ in 0..<2 { model.trigger(.nextStop) }
         let page = model.history.place
         model.acceptCommand("can n2.term > 1")
-        while model.isSearching { model.advanceSearch() }
+        while model.state.isSearching { model.advanceSearch() }
         press("s", on: &model)
         #expect(
             model.history.branch.name == "can-1" && screen(of: model).text.contains("Step 1 of"))

@@ -24,7 +24,7 @@ struct MovedActionTests {
 
     private func move(_ key: String, in model: inout Model) {
         press(key, on: &model)
-        while model.isSearching { model.advanceSearch() }
+        while model.state.isSearching { model.advanceSearch() }
     }
 
     /// The cluster right before the last action.

@@ -107,7 +107,7 @@ struct PictureChoiceTests {
             model.state.pastEntries().first { model.state.text(of: $0).hasPrefix("crash") })
         model.select(crash)
         model.change(crash, to: nil)
-        while model.isSearching { model.advanceSearch() }
+        while model.state.isSearching { model.advanceSearch() }
         model.runner.noteProgress(now: true)
         let recording: String = model.takeRecord().map { $0 + "\n" }.joined()
         #expect(recording.ranges(of: "showing ring nodes say \"Ring\"").count > 1)

@@ -28,7 +28,7 @@ struct RevisedStoryTests {
         model.select(
             try #require(model.state.pastEntries().first { model.state.text(of: $0) == caption }))
         model.change(nil, to: action)
-        while model.isSearching { model.advanceSearch() }
+        while model.state.isSearching { model.advanceSearch() }
     }
 
     private func unchecked(_ model: Model) -> [String] {
@@ -140,7 +140,7 @@ struct RevisedStoryTests {
         let propose = try #require(
             model.state.pastEntries().first { model.state.text(of: $0).contains("put") })
         model.change(propose, to: "propose leader put a @3KiB")
-        while model.isSearching { model.advanceSearch() }
+        while model.state.isSearching { model.advanceSearch() }
         #expect(unchecked(model) == ["Both chunks are on their way"])
     }
 
@@ -167,7 +167,7 @@ struct RevisedStoryTests {
         press(":propose S1 put S2 n3\n:run 50ms\n=;", on: &model)
         #expect(model.modes.prompt?.field.text == "propose S1 put S2 n3")
         press("\n", on: &model)
-        while model.isSearching { model.advanceSearch() }
+        while model.state.isSearching { model.advanceSearch() }
         #expect(model.history.journal.map { "\($0.input)" } == ["propose n1 put S2 n3"])
     }
 

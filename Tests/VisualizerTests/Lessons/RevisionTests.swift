@@ -37,7 +37,7 @@ struct RevisionTests {
             model.state.pastEntries().first { model.state.text(of: $0).hasPrefix(line) })
         model.select(entry)
         model.change(action == nil ? entry : nil, to: action)
-        while model.isSearching { model.advanceSearch() }
+        while model.state.isSearching { model.advanceSearch() }
     }
 
     private mutating func recording() throws -> Walkthrough {
@@ -50,7 +50,7 @@ struct RevisionTests {
         let walkthrough: Walkthrough = try recording()
         let caption = try #require(walkthrough.presentedItems.last { $0.narration.isCaption })
         var reader = Model(walkthrough: walkthrough)
-        reader.travel(to: caption.exactPlace)
+        reader.state.travel(to: caption.exactPlace)
         reader.synchronize()
         return (caption, reader)
     }
@@ -67,7 +67,7 @@ struct RevisionTests {
         caption(at: "commits")
         try edit(line, inserting: action)
         let reader: Model = try lastPage().reader
-        let headline: String = reader.headline(reader.l10n).text
+        let headline: String = reader.state.headline(reader.l10n).text
         #expect(headline.contains("commits") && headline.hasSuffix("\(index)"), "\(headline)")
     }
 
@@ -93,8 +93,8 @@ struct RevisionTests {
         type("mark Committed")
         try edit("propose leader put y")
         let (caption, reader) = try lastPage()
-        #expect(reader.headline(reader.l10n).text == "n2 commits entry 2" && !caption.isUnchecked)
-        #expect(reader.marksHere.map(\.place.moves) == [caption.place.moves])
+        #expect(reader.state.headline(reader.l10n).text == "n2 commits entry 2" && !caption.isUnchecked)
+        #expect(reader.state.marksHere.map(\.place.moves) == [caption.place.moves])
     }
 
     @Test("a caption whose event is gone keeps its time, although a like event remains")
@@ -127,7 +127,7 @@ struct RevisionTests {
         type("compare")
         #expect(model.modes.overlay?.unwrapped(as: ComparisonOverlay.self)?.sides.notes == [])
         let reader: Model = try lastPage().reader
-        #expect(reader.headline(reader.l10n).text == "n2 commits entry 2")
+        #expect(reader.state.headline(reader.l10n).text == "n2 commits entry 2")
         let times: [VirtualTime] = reader.history.journal.suffix(2).map(\.time)
         #expect(times[0] == reader.world.now && times[1] > times[0] + .milliseconds(20))
     }

@@ -20,7 +20,7 @@ struct SplitVoteTests {
     }
 
     private func why(_ model: Model) -> String {
-        WhyView(model: model).paragraphs.map(\.text).joined(separator: "\n")
+        WhyView(state: model.state).paragraphs.map(\.text).joined(separator: "\n")
     }
 
     @Test(

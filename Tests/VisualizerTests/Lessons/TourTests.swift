@@ -261,7 +261,7 @@ struct TourTests {
             play(&model, seconds: 1)
         }
         for layer in [ModeLayer.prompt, .overlay, .chord] { model.close(layer) }
-        while model.isSearching { model.advanceSearch() }
+        while model.state.isSearching { model.advanceSearch() }
         model.close(.overlay)
         model.state.pause()
         guard let tour = model.lessonState.tour else {

@@ -235,6 +235,6 @@ struct RingPropertyTests {
 extension Model {
     /// The ring as the screen shows it.
     var ring: NodeRingView {
-        get throws { try #require(layout.flatMap(picture) as? NodeRingView) }
+        get throws { try #require(state.layout.flatMap(state.picture) as? NodeRingView) }
     }
 }

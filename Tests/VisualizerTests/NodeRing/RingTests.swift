@@ -252,7 +252,7 @@ struct RingTests {
         for _ in 0..<100 {
             model.perform("run 0.2ms")
             var moving: Model = model
-            moving.selectedNode = NodeID(1)
+            moving.state.selectedNode = NodeID(1)
             moving.playback.isPlaying = true
             moving.playback.commentary = .state
             for placed in try moving.ring.pills {
@@ -287,7 +287,7 @@ struct RingTests {
             return model
         }
         let (client, values) = (try page(about: "client"), try page(about: "progress"))
-        #expect(client.layout?.ring != nil && values.layout?.ring == nil)
+        #expect(client.state.layout?.ring != nil && values.state.layout?.ring == nil)
         #expect(try screen(of: client).text.contains(client.ring.scene.footnote[0]))
     }
 }

@@ -4,6 +4,7 @@ import TerminalUI
 import TestSupport
 import Testing
 
+@testable import LinearUI
 @testable import Controls
 @testable import NodeTable
 @testable import Panes
@@ -87,11 +88,11 @@ struct BallotGridTests {
         #expect(screen(of: model).text.contains(/RequestVote.*n1.*n3, and its reply m\d+/))
         press("⎋w", on: &model)
         #expect(
-            model.state.explainedRow.map(model.state.headline)?.contains(
+            model.state.explainedRow.map(model.headline)?.contains(
                 "n3 refuses to vote for n1") == true)
         press("⎋", on: &model)
         #expect(model.history.isAtTip && model.state.selectedCampaign?.candidate == NodeID(1))
-        #expect(LinearNodePresenter(model).nodes().last?.contains("n2, no: voted n1") == true)
+        #expect(LinearNodePresenter(model.state).nodes().last?.contains("n2, no: voted n1") == true)
     }
 
     @Test("a candidate without a column has its tally as its note, and gets one when selected")
@@ -204,7 +205,7 @@ struct BallotGridTests {
     func ballots() throws {
         let start = "1e:run 2ms\n4l"
         let before: Model = modelAfter(keys: "", start: start)
-        let message: Int = try #require(before.messageInFocus)
+        let message: Int = try #require(before.state.messageInFocus)
         #expect(screen(of: before).text.contains("a drop or delay m\(message)"))
         for keys in ["D", "aD", "a-"] {
             #expect(modelAfter(keys: keys, start: start).world.network.flight(message) == nil)

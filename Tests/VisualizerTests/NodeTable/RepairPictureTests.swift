@@ -86,7 +86,7 @@ struct RepairPictureTests {
         var user = try repair(rules, conflicts: conflicts)
         var answers: Set<Bool> = []
         for model in user.stops(reading: { $0.model }) {
-            let table = try #require(model.state.layout.flatMap { NodeTableView(model, $0) })
+            let table = try #require(model.state.layout.flatMap { NodeTableView(model.state, $0) })
             guard let check = table.scene[n1].check else { continue }
             let column: LogAxis.Column? = table.axis?.column(of: check.probed.index)
             let band: Band = try #require(table.layout.band(of: n1))

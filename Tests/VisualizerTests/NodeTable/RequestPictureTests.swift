@@ -29,10 +29,10 @@ struct RequestPictureTests {
     @Test("each stage of a write is a step with its own headline")
     func steps() {
         var model: Model = model("propose n3 put x 1")
-        #expect(model.state.headline.text == "n3 appends x=1 to its log as entry 2")
+        #expect(model.headline.text == "n3 appends x=1 to its log as entry 2")
         for stage in stages {
             press("s", on: &model)
-            #expect(model.state.headline.text == stage)
+            #expect(model.headline.text == stage)
         }
     }
 

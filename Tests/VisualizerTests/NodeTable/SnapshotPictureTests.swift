@@ -44,7 +44,7 @@ struct SnapshotPictureTests {
         var headlines: [String] = []
         for _ in 0..<11 {
             press("s", on: &model)
-            headlines.append(model.state.headline.text)
+            headlines.append(model.headline.text)
             #expect(try model.table.axis?.columns == axis)
         }
         #expect(
@@ -73,12 +73,12 @@ struct SnapshotPictureTests {
         var model: Model = Self.longLog()
         model.perform("run 60ms")
         press("s", on: &model)
-        #expect(model.state.headline.more == "its log had 43 applied entries, and gc-limit is 32")
+        #expect(model.headline.more == "its log had 43 applied entries, and gc-limit is 32")
         press("ss", on: &model)
         #expect(try model.band(of: 3).contains("on disk"))
         press("s", on: &model)
         #expect(
-            model.state.headline.text == "n3 deletes the entries through index 42 from its disk")
+            model.headline.text == "n3 deletes the entries through index 42 from its disk")
         #expect(try !model.band(of: 3).contains("on disk"))
         #expect(try model.note(of: 5).contains(/needs (a )?snapshot/))
     }
@@ -130,7 +130,7 @@ struct SnapshotPictureTests {
         var model: Model = Self.restarted(
             Self.midway + "crash n3; run until leader; run until transfers == 1; run 8ms")
         #expect(
-            model.state.headline.more
+            model.headline.more
                 == "the transfer started over, because n3 crashed while sending")
         #expect(try model.band(of: 5).contains(/snapshot 1–\d+/))
         model.perform("run 200ms")
@@ -176,8 +176,8 @@ struct SnapshotPictureTests {
         press("ss", on: &model)
         model.perform("crash n5")
         model.perform("run 1s")
-        #expect(model.state.headline.text == "n3's snapshot for n5 is stalled")
-        #expect(model.state.headline.more == "n5 is down")
+        #expect(model.headline.text == "n3's snapshot for n5 is stalled")
+        #expect(model.headline.more == "n5 is down")
     }
 
     @Test(
@@ -221,7 +221,7 @@ struct SnapshotPictureTests {
 
     @Test("the Snapshots view keeps the last results")
     func charts() {
-        let charts: [StageChart] = SnapshotsView(context: Self.restarted("run 1s").sideContext)
+        let charts: [StageChart] = SnapshotsView(context: Self.restarted("run 1s").state.sideContext)
             .charts
         #expect(
             charts.map { $0.stages.filter { $0.progress == .passed }.map(\.kind) } == [

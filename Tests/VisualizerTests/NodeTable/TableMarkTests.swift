@@ -116,7 +116,7 @@ struct TableMarkTests {
     @Test("what a focus does not name turns gray but keeps its fill, until the cursor moves")
     func focus() throws {
         var model = modelWithLeader("propose n1 put x 1\nrun 100ms\nfocus n2 log 2")
-        let table = try #require(model.state.layout.flatMap { NodeTableView(model, $0) })
+        let table = try #require(model.state.layout.flatMap { NodeTableView(model.state, $0) })
         let (axis, buffer) = (try #require(table.axis), screen(of: model))
         for (node, index) in [(2, 2), (2, 1), (3, 2)] {
             let cell = buffer[axis.middle(of: index), try #require(table.point(of: NodeID(node))).y]

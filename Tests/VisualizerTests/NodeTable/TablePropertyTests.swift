@@ -27,7 +27,7 @@ private struct TableCheck {
 
     /// - Returns: nil if a pane has taken the table's place.
     init?(_ model: Model, script: [String]) {
-        guard let table = model.state.layout.flatMap({ NodeTableView(model, $0) }) else {
+        guard let table = model.state.layout.flatMap({ NodeTableView(model.state, $0) }) else {
             return nil
         }
         var buffer = ScreenBuffer(size: model.size, glyphs: model.glyphs)

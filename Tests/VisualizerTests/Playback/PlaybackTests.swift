@@ -62,9 +62,9 @@ struct PlaybackTests {
     func markedRow() throws {
         var viewer = try Viewer(Self.fresh)
         viewer.watch(for: 10) { $0.history.events.count { $0.voteAnswer != nil } == 3 }
-        #expect(viewer.model.state.headline.text.contains("votes for"))
+        #expect(viewer.model.headline.text.contains("votes for"))
         #expect(
-            currentHistoryRow(of: viewer.model)?.text.contains(viewer.model.state.headline.text)
+            currentHistoryRow(of: viewer.model)?.text.contains(viewer.model.headline.text)
                 == true)
     }
 
@@ -91,7 +91,7 @@ struct PlaybackTests {
             #expect(
                 shown.seconds + 1.5 * Viewer.frame >= Double(text.count) / 20, "\(new): \(story)")
         }
-        let told = viewer.sentences + [viewer.model.state.headline.text]
+        let told = viewer.sentences + [viewer.model.headline.text]
         for event in viewer.model.history.pastEvents(from: 0) {
             guard case .fact(.election(.roleChanged(let change))) = event.kind, change.to == .leader
             else { continue }
@@ -184,7 +184,7 @@ struct PlaybackTests {
         let place = viewer.model.history.exactPlace
         press(" ", on: &viewer.model)
         #expect(viewer.model.history.exactPlace == place)
-        #expect(!viewer.model.state.headline.more.isEmpty)
+        #expect(!viewer.model.headline.more.isEmpty)
     }
 
     @Test("at 80 columns, an entry passes at least six places on its wire")

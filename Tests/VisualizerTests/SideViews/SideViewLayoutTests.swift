@@ -23,7 +23,7 @@ struct SideViewLayoutTests {
     func names(view: SideView) {
         #expect(LookPane(rawValue: view.rawValue) != nil)
         #expect(ShownView.Pane(rawValue: view.rawValue) != nil)
-        #expect(Query.table.contains { $0.name == view.rawValue })
+        #expect(LinearQuery.table.contains { $0.name == view.rawValue })
     }
 
     @Test("with three nodes, every view has nine rows", arguments: SideView.allCases)

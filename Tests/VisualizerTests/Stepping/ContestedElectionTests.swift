@@ -87,7 +87,7 @@ struct ContestedElectionTests {
     private func checkViews(of user: Stepper, about subject: StopSubject, _ story: Comment) {
         let model = user.model
         #expect(
-            model.state.explainedRowNumber.map { WhyViewModel($0, in: model).subject }
+            model.state.explainedRowNumber.map { WhyViewModel($0, in: model.state).subject }
                 == subject.event,
             story)
         let expected: (headline: String, row: String)
@@ -103,14 +103,14 @@ struct ContestedElectionTests {
         case .fact(.election(.roleChanged(let change))) where change.to == .leader:
             expected = ("\(node) leads term \(change.term)", "\(node) wins")
             let voters = model.l10n.names(countedVotes(in: model))
-            #expect(model.state.headline.more == "it won with the votes of \(voters)", story)
+            #expect(model.headline.more == "it won with the votes of \(voters)", story)
         case .termLost(let term, _): expected = ("Nobody wins term \(term)", "can win term \(term)")
         default: expected = ("\(node)", "s  \(node) ")
         }
         #expect(user.headline.contains(expected.headline), story)
         #expect(user.markedRow.contains(expected.row), story)
         guard let campaign = subject.campaign, let layout = model.state.layout else { return }
-        let columns = NodeTableView(model, layout)?.campaigns.map(\.id) ?? []
+        let columns = NodeTableView(model.state, layout)?.campaigns.map(\.id) ?? []
         #expect(columns.contains(campaign), story)
     }
 

@@ -2,6 +2,7 @@ import RaftSim
 import TerminalUI
 import Testing
 
+@testable import LinearUI
 @testable import Controls
 @testable import Debugger
 @testable import Panes
@@ -25,7 +26,7 @@ struct InterruptionTests {
     func screen(keys: String, stop: Key) throws {
         var user = try Stepper(Self.script)
         let task = LongTask()
-        var now = 0
+        var now: Microseconds = 0
         var progress: [String] = []
         task.screen = (
             clock: {
@@ -52,7 +53,7 @@ struct InterruptionTests {
     @Test("in linear mode too", arguments: ["run 600s", "play 50s"])
     func linear(line: String) throws {
         var app = LinearApp(model: try Stepper(Self.script).model)
-        var now = 0
+        var now: Microseconds = 0
         app.allowInterruption(
             clock: {
                 now += 10_000

@@ -23,7 +23,7 @@ struct MeaningTests {
         var seen: [Headline] = []
         for _ in 0..<seconds * 5 {
             viewer.watch(for: 0.2)
-            if seen.last != viewer.model.state.headline { seen.append(viewer.model.state.headline) }
+            if seen.last != viewer.model.headline { seen.append(viewer.model.headline) }
         }
         return seen
     }
@@ -51,7 +51,7 @@ struct MeaningTests {
     func heal(story: String, point: String) throws {
         let script =
             "cluster nodes=3 timeouts=manual; campaign n1; run 50ms; \(story); run 40ms; heal"
-        #expect(try Stepper(script.replacing("; ", with: "\n")).model.state.headline.more == point)
+        #expect(try Stepper(script.replacing("; ", with: "\n")).model.headline.more == point)
     }
 
     @Test("a heal is about the node that it reconnects, and not about one that stays away")
@@ -60,7 +60,7 @@ struct MeaningTests {
             cluster nodes=5 timeouts=manual; campaign n1; run 50ms; isolate n1; propose n1 put x 1
             campaign n2; run 50ms; isolate n3; propose n2 put x 2; run 50ms; heal n2 n3
             """
-        let headline: Headline = try Stepper(script.replacing("; ", with: "\n")).model.state
+        let headline: Headline = try Stepper(script.replacing("; ", with: "\n")).model
             .headline
         #expect(headline.more == "n3 is still missing entries")
     }
@@ -97,12 +97,12 @@ struct MeaningTests {
     @Test("when paused, it replaces a routine detail, but not the other side's news")
     func paused() throws {
         var user = try Stepper(Self.threeDown)
-        #expect(user.model.state.headline.more == Self.tooFew)
-        let lines: [String] = user.stops(limit: 6) { $0.model.state.headline.more }
+        #expect(user.model.headline.more == Self.tooFew)
+        let lines: [String] = user.stops(limit: 6) { $0.model.headline.more }
         #expect(Set(lines) == [Self.tooFew], "\(lines)")
 
         user = try Stepper(Self.minority + "\npropose n1 put x 1")
-        #expect(user.model.state.headline.more.contains("acknowledgments"))
+        #expect(user.model.headline.more.contains("acknowledgments"))
     }
 
     @Test("the votes of many candidates aren't listed")
@@ -119,7 +119,7 @@ struct MeaningTests {
         let script: String =
             "cluster nodes=3 seed=7\ncampaign n1\ncampaign n2\ncampaign n3\nrun 11ms\n"
             + "propose n1 put x 1"
-        #expect(try Stepper(script).model.state.headline.more.contains("it is campaigning"))
+        #expect(try Stepper(script).model.headline.more.contains("it is campaigning"))
         let later: Model = try Stepper(script + "\nrun 20ms").model
         #expect(later.world.state(of: NodeID(1)).role == .follower)
         #expect(!later.headline.more.contains("campaigning"))
@@ -153,7 +153,7 @@ struct MeaningTests {
         var user = try Stepper(
             "cluster nodes=7 seed=24 ordered=on\nrun 1s\ncampaign n1\ncampaign n2\ncampaign n3")
         while user.headline != "Nobody wins term 2", user.step() {}
-        let why = WhyViewModel(try #require(user.model.state.explainedRowNumber), in: user.model)
+        let why = WhyViewModel(try #require(user.model.state.explainedRowNumber), in: user.model.state)
         let votes = "n1 has 3 votes, n2 has 2 votes and n3 has 2 votes; a winner needs 4 of the 7"
         #expect(why.causeSentence.hasPrefix(votes))
         let starts: String = try #require(why.steps.first).text
@@ -166,7 +166,7 @@ struct MeaningTests {
             "cluster nodes=5 seed=3\npartition n1 n2 | n3 n4 n5\n"
                 + "campaign n1\ncampaign n3\ncampaign n5")
         while user.headline != "Nobody wins term 1", user.step() {}
-        let why = WhyViewModel(try #require(user.model.state.explainedRowNumber), in: user.model)
+        let why = WhyViewModel(try #require(user.model.state.explainedRowNumber), in: user.model.state)
         #expect(user.model.world.campaigns.latest(of: NodeID(3))?.votes.granted.count == 1)
         #expect(why.causeSentence.contains("n3 has 2 votes"))
         #expect(why.causeSentence.contains("includes votes that their candidate has not counted"))

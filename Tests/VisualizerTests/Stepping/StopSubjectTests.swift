@@ -34,10 +34,10 @@ struct StopSubjectTests {
         press("w", on: &user.model)
         var view = try #require(ShownView(of: user.model))
         new.show(view)
-        #expect(new.explainedRow.map(new.headline(of:)) == "n2 sends AppendEntries")
+        #expect(new.state.explainedRow.map(new.state.headline(of:)) == "n2 sends AppendEntries")
         view.number = nil
         old.show(view)
-        #expect(old.explainedRow.map(old.headline(of:)) == "a client asks n2 to set x to 1")
+        #expect(old.state.explainedRow.map(old.state.headline(of:)) == "a client asks n2 to set x to 1")
     }
 
     @Test("two pending writes have the same stops, and no step repeats another")

@@ -32,11 +32,11 @@ struct TranscriptTests {
     private func stepping(through script: String) throws -> String {
         var user = try Stepper(script)
         user.model.size = Size(width: 160, height: 50)
-        var text = entry("start", user.model.state.headline.lines)
+        var text = entry("start", user.model.headline.lines)
         for number in 1...Self.mostStops {
             guard user.step() else { return text + entry("end", [user.notice]) }
             let row = user.markedRow.trimmingPrefix(/\s*/).replacing(/\s+$/, with: "")
-            text += entry("stop \(number)", user.model.state.headline.lines + ["► \(row)"])
+            text += entry("stop \(number)", user.model.headline.lines + ["► \(row)"])
         }
         return text
     }
@@ -55,7 +55,7 @@ struct TranscriptTests {
         let finished = viewer.shown.dropLast().map { shown in
             entry("\((shown.seconds * 10).rounded() / 10) s", shown.headline.lines)
         }
-        return finished.joined() + entry("then", viewer.model.state.headline.lines)
+        return finished.joined() + entry("then", viewer.model.headline.lines)
     }
 
     private func entry(_ label: String, _ lines: [String]) -> String {

@@ -146,12 +146,12 @@ struct ActionFixture: Sendable {
                 holds: { $1.selection.side == $0.selection.side.moved(by: -1, in: $0.world) })
         case .picture:
             ActionFixture(
-                hasTints: true, holds: { $0.layout?.ring == nil && $1.layout?.ring != nil })
+                hasTints: true, holds: { $0.state.layout?.ring == nil && $1.state.layout?.ring != nil })
         case .zoom: ActionFixture(holds: { !$0.selection.isZoomed && $1.selection.isZoomed })
-        case .up: ActionFixture(before: keys("3"), holds: { $1.selectedNode == NodeID(2) })
-        case .down: ActionFixture(before: keys("3"), holds: { $1.selectedNode == NodeID(4) })
-        case .pageUp: ActionFixture(before: keys("3"), holds: { $1.selectedNode == NodeID(1) })
-        case .pageDown: ActionFixture(before: keys("3"), holds: { $1.selectedNode == NodeID(5) })
+        case .up: ActionFixture(before: keys("3"), holds: { $1.state.selectedNode == NodeID(2) })
+        case .down: ActionFixture(before: keys("3"), holds: { $1.state.selectedNode == NodeID(4) })
+        case .pageUp: ActionFixture(before: keys("3"), holds: { $1.state.selectedNode == NodeID(1) })
+        case .pageDown: ActionFixture(before: keys("3"), holds: { $1.state.selectedNode == NodeID(5) })
         case .left:
             ActionFixture(
                 session: proposed, holds: { $1.selection.logOffset == $0.selection.logOffset + 1 })
@@ -173,7 +173,7 @@ struct ActionFixture: Sendable {
                 disabled: Disabled(reason: "there is no leader"))
         case .addNode:
             ActionFixture(
-                holds: { $1.world.nodes.count == 6 && $1.selectedNode == NodeID(6) },
+                holds: { $1.world.nodes.count == 6 && $1.state.selectedNode == NodeID(6) },
                 disabled: Disabled(session: "cluster nodes=63", reason: "limit of 63 nodes"))
         case .propose:
             ActionFixture(
@@ -268,7 +268,7 @@ struct ActionFixture: Sendable {
             ActionFixture(holds: { $0.playback.isForecastShown != $1.playback.isForecastShown })
         case .whatIf:
             ActionFixture(
-                session: proposed, holds: { $0.selectedEntry == nil && $1.selectedEntry != nil },
+                session: proposed, holds: { $0.state.selectedEntry == nil && $1.state.selectedEntry != nil },
                 disabled: Disabled(reason: "there is no action or caption yet"))
         case .remove:
             ActionFixture(
@@ -277,7 +277,7 @@ struct ActionFixture: Sendable {
                 disabled: Disabled(reason: "no action or caption is selected"))
         case .edit:
             ActionFixture(
-                session: "say \"a\"", typed: "b", holds: { $0.captions != $1.captions },
+                session: "say \"a\"", typed: "b", holds: { $0.state.captions != $1.state.captions },
                 disabled: Disabled(reason: "no action or caption is selected"))
         case .insert:
             ActionFixture(
@@ -318,7 +318,7 @@ struct ActionFixture: Sendable {
             ActionFixture(
                 session: leader, typed: "votes",
                 holds: {
-                    $0.selectedRow == nil && $1.selectedRow != nil && $1.input.search == "votes"
+                    $0.state.selectedRow == nil && $1.state.selectedRow != nil && $1.input.search == "votes"
                 })
         case .searchNext:
             ActionFixture(
@@ -392,7 +392,7 @@ struct ActionFixture: Sendable {
             (Action.allCases.firstIndex(of: action) ?? 0) + 1
             - (Action.allCases.firstIndex(of: .select1) ?? 0)
         return ActionFixture(
-            nodes: 9, holds: { $1.selectedNode == NodeID(number) },
+            nodes: 9, holds: { $1.state.selectedNode == NodeID(number) },
             disabled: number < 4 ? nil : Disabled(nodes: 3, reason: "there is no n\(number)"))
     }
 
@@ -426,13 +426,14 @@ struct ActionFixture: Sendable {
         model.state.explainedRow.map { model.history.events[$0.headline].node }
     }
 
-    private static func timers(_ model: Model) -> Set<Int> {
+    private static func timers(_ model: Model) -> Set<Microseconds> {
         Set(model.world.nodes.compactMap { model.world.timer(of: $0.id)?.left.microseconds })
     }
 }
 
 /// Stands in for attached code, and shows the lines that it gets.
-final class EchoingCluster: ClusterBackend, AttachedNodes {
+final class EchoingCluster: ClusterBackend, BackendFacts, AttachedNodes {
+    var facts: any BackendFacts { self }
     let hasFailed = false
     let isBuilding: Bool
 
@@ -460,7 +461,8 @@ final class EchoingCluster: ClusterBackend, AttachedNodes {
 }
 
 /// Shows the name of each of its own actions as a notice.
-final class EchoingSource: SourcePane {
+final class EchoingSource: SourcePane, SourceFacts {
+    var facts: any SourceFacts { self }
     let isOpen: Bool
     let longTask = LongTask()
 
@@ -468,9 +470,9 @@ final class EchoingSource: SourcePane {
 
     func toggleBreakpoint(_ name: String?, in model: inout Model) {}
     func stopsPlayback(in model: inout Model) -> Bool { false }
-    func listing(in model: Model) -> SourceListing { SourceListing(note: "No lines.") }
-    func fields(of node: NodeID, in model: Model) -> [(text: String, isChanged: Bool)] { [] }
-    func fields(ofMessage number: Int, in model: Model) -> [(name: String, value: String)] { [] }
+    func listing(in state: ScreenState) -> SourceListing { SourceListing(note: "No lines.") }
+    func fields(of node: NodeID, in state: ScreenState) -> [(text: String, isChanged: Bool)] { [] }
+    func fields(ofMessage number: Int, in state: ScreenState) -> [(name: String, value: String)] { [] }
 
     func perform(_ action: Action, in model: inout Model) -> Bool {
         if isOpen, action == .back {
@@ -484,5 +486,5 @@ final class EchoingSource: SourcePane {
 }
 
 extension Model {
-    mutating func offer(tour: Tour?) { offerTour { tour } }
+    mutating func offer(tour: Tour?) { state.offerTour { tour } }
 }

@@ -121,7 +121,7 @@ struct Lecture {
     func shows(_ text: String) -> Bool {
         if shows(text, on: model) { return true }
         var paused = model
-        paused.pause()
+        paused.state.pause()
         return model.playback.isPlaying && shows(text, on: paused)
     }
 

@@ -12,10 +12,10 @@ import Testing
 
 /// The one place where tests find a node's rows on the screen.
 extension Model {
-    var headline: Headline { shownHeadline(l10n) }
+    var headline: Headline { state.shownHeadline(l10n) }
 
     var table: NodeTableView {
-        get throws { try #require(layout.flatMap { NodeTableView(self, $0) }) }
+        get throws { try #require(state.layout.flatMap { NodeTableView(state, $0) }) }
     }
 
     /// The lines of the table that belong to a node.
@@ -54,7 +54,7 @@ extension Model {
 
     /// The table's heading row.
     var heading: String {
-        get throws { screen(of: self, glyphs: glyphs).text(in: try #require(layout?.table).row(0)) }
+        get throws { screen(of: self, glyphs: glyphs).text(in: try #require(state.layout?.table).row(0)) }
     }
 }
 

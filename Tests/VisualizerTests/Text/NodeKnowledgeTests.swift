@@ -4,6 +4,7 @@ import TerminalUI
 import TestSupport
 import Testing
 
+@testable import LinearUI
 @testable import Controls
 @testable import Panes
 @testable import SideViews
@@ -146,7 +147,7 @@ struct NodeKnowledgeTests {
         let events = model.state.story.rows[row].events.map { model.history.events[$0] }
         try #require(events.contains { $0.kind.isFact }, "the round has handled an AppendEntries")
         model.select(row: row)
-        let reading = WhyViewModel(row, in: model)
+        let reading = WhyViewModel(row, in: model.state)
         #expect(reading.rules == [] && reading.effects == [] && reading.steps == [])
     }
 

@@ -5,6 +5,7 @@ import TerminalUI
 import TestSupport
 import Testing
 
+@testable import LinearUI
 @testable import Controls
 @testable import Panes
 @testable import UIState
@@ -32,7 +33,7 @@ struct RandomRunSentenceTests {
             model.state.travel(to: Place(branch: model.history.current, moves: move))
             let (world, l10n) = (model.world, model.l10n)
             let headline = HeadlineFormatter(l10n).headline(of: world, model.history.events)
-            let why = LinearHistoryPresenter(model).why()
+            let why = LinearHistoryPresenter(model.state).why()
             var app = LinearApp(model: model)
             let lines = [headline.text, headline.more] + why + app.answer("W")
             for line in lines {

@@ -3,6 +3,7 @@ import Narrators
 import RaftSim
 import Testing
 
+@testable import LinearUI
 @testable import Controls
 @testable import Panes
 @testable import UIState

@@ -3,6 +3,7 @@ import TerminalUI
 import TestSupport
 import Testing
 
+@testable import LinearUI
 @testable import Controls
 @testable import Panes
 @testable import SideViews
@@ -40,7 +41,7 @@ struct TinyKVNameTests {
         #expect(!Self.rows(of: paper).contains { $0.contains("Msg") })
         var story = lab
         (story.playback.detail, story.size) = (.story, Size(width: 100, height: 40))
-        story.pin(.rows)
+        story.state.pin(.rows)
         #expect(screen(of: story).text.contains("set x to 1\n"))
         #expect(lab.world.digest == paper.world.digest)
         #expect(Self.rows(of: lab).count == Self.rows(of: paper).count)

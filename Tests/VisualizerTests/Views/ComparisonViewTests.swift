@@ -2,6 +2,7 @@ import RaftSim
 import TerminalUI
 import Testing
 
+@testable import LinearUI
 @testable import Controls
 @testable import Debugger
 @testable import Panes
@@ -128,7 +129,7 @@ struct ComparisonViewTests {
     func cancel(polls: Int) throws {
         var (model, time) = (Self.model(), 0)
         let task = LongTask()
-        func clock() -> Int {
+        func clock() -> Microseconds {
             time += 1
             return time > polls ? 1_000_000 : 0
         }

@@ -3,6 +3,7 @@ import RaftSim
 import TerminalUI
 import Testing
 
+@testable import LinearUI
 @testable import Controls
 @testable import Panes
 @testable import SideViews
@@ -53,7 +54,7 @@ struct Figure2Tests {
     @Test("a node's state can be opened on the first screen, and linear mode uses the same names")
     func firstScreen() {
         var model = model("")
-        #expect(Action.inspect.disabledReason(in: model) == nil)
+        #expect(Action.inspect.disabledReason(in: model.state) == nil)
         var linear = LinearApp(model: model)
         let text = linear.answer("node n1").joined(separator: "\n")
         #expect(Self.variables.filter { !text.contains($0) } == [])

@@ -19,7 +19,7 @@ struct HallClusterTests {
     @Test("cards and cells grow with the window, and keep their names as text")
     func growth() throws {
         let models: [Model] = [hall(80, 24), hall(120, 36), hall(200, 50)]
-        let lines: [Int] = try models.map { try #require($0.layout).metrics.lines }
+        let lines: [Int] = try models.map { try #require($0.state.layout).metrics.lines }
         #expect(lines[0] < lines[1] && lines[1] < lines[2])
         #expect(HallScreenReader(models[1], in: .nodes).shows("n3"))
         #expect(HallScreenReader(models[2], in: .nodes).shows("x=1"))

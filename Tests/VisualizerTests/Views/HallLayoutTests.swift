@@ -101,7 +101,7 @@ struct HallLayoutTests {
         expectToRead("VIOLATION", .single, broken)
         var lesson = try modelPresenting()
         lesson.handle(.resize(Size(width: 120, height: 30)))
-        lesson.pin(.hall)
+        lesson.state.pin(.hall)
         for _ in 0..<20 where lesson.lessonState.presentation?.question == nil {
             lesson.handle(.pageDown)
         }

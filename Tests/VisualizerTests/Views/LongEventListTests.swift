@@ -33,10 +33,10 @@ struct LongEventListTests {
         model.handle(.enter)
         let row = try #require(model.state.selectedRow)
         #expect(model.state.headline(of: model.state.story.rows[row]).contains("votes"))
-        model.state.filter(by: "votes")
+        model.state.setFilter(to: "votes")
         #expect(model.state.visibleRows.count > 1)
         #expect(model.state.visibleRows.allSatisfy { model.state.story.rows[$0].step < 200 })
-        model.state.filter(by: "")
+        model.state.setFilter(to: "")
         press("C", on: &model)
         let previous = try #require(model.state.story.lastRow(at: .story))
         #expect(
@@ -51,10 +51,10 @@ struct LongEventListTests {
         press("/becomes leader in term 1", on: &model)
         model.handle(.enter)
         let row = try #require(model.state.selectedRow)
-        let reading = WhyViewModel(row, in: model)
+        let reading = WhyViewModel(row, in: model.state)
         let short = modelAfter("run until leader")
-        let same = try #require(short.story.lastRow(at: .story))
-        #expect(reading.causeSentence == WhyViewModel(same, in: short).causeSentence)
+        let same = try #require(short.state.story.lastRow(at: .story))
+        #expect(reading.causeSentence == WhyViewModel(same, in: short.state).causeSentence)
         #expect(!reading.effects.isEmpty)
         // Go to its cause, which the history does not show, and back to the question.
         let place = model.history.place

@@ -3,6 +3,7 @@ import RaftSim
 import TerminalUI
 import Testing
 
+@testable import LinearUI
 @testable import Controls
 @testable import Panes
 @testable import Scenes
@@ -50,10 +51,10 @@ struct NodeDetailsTests {
     @Test("selecting a node changes no pane, and enter opens its details")
     func card() throws {
         var wide = model(NodeDetailsTests.proposed, 200, 60)
-        let layout = try #require(wide.layout)
+        let layout = try #require(wide.state.layout)
         #expect(layout.slots.map(\.pane) == [.nodes, .time, .history])
         press("5", on: &wide)
-        #expect(wide.layout?.slots == layout.slots && !screen(of: wide).text.contains("Node n5"))
+        #expect(wide.state.layout?.slots == layout.slots && !screen(of: wide).text.contains("Node n5"))
         press("\n", on: &wide)
         #expect(screen(of: wide).text.contains("missing entry 2 from n3's log"))
     }

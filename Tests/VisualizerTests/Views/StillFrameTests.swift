@@ -71,7 +71,7 @@ struct StillFrameTests {
         arguments: [(80, 23, 3), (80, 24, 3), (120, 36, 4)],
         ["", "partition n1 n2 | n3 n4 n5", "partition n1 | n2 | n3 n4 n5"])
     func lines(size: (width: Int, height: Int, lines: Int), script: String) throws {
-        let layout = try #require(cluster(script, size.width, size.height).layout)
+        let layout = try #require(cluster(script, size.width, size.height).state.layout)
         #expect(layout.metrics.lines == size.lines)
         #expect(layout.rect(of: .history) != nil)
         #expect(layout.rect(of: .time) != nil)
@@ -135,7 +135,7 @@ struct StillFrameTests {
         var labels: [Int] = []
         for _ in 0..<40 {
             model.perform("run 10ms")
-            let scale = TimelineScale(model, from: 0, to: width)
+            let scale = TimelineScale(model.state, from: 0, to: width)
             #expect(scale.x(of: scale.now) == width - 1)
             labels.append(try #require(point(of: "leads term 2", in: model)).x)
         }

@@ -19,7 +19,7 @@ struct WhyViolationTests {
     }
 
     private func why(_ model: Model) -> String {
-        WhyView(model: model).paragraphs.map(\.text).joined(separator: "\n")
+        WhyView(state: model.state).paragraphs.map(\.text).joined(separator: "\n")
     }
 
     @Test("a double vote names both votes and the injected bug")

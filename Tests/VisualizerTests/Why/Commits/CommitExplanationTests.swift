@@ -54,7 +54,7 @@ struct CommitExplanationTests {
         model.followCause()
         let cause = try #require(model.state.selectedRow)
         #expect(cause != row)
-        let text = WhyViewModel(cause, in: model).sentence
+        let text = WhyViewModel(cause, in: model.state).sentence
         #expect(text.contains("2 from term 1"), "\(text)")
     }
 
@@ -120,7 +120,7 @@ struct CommitExplanationTests {
     func figure8Broken() throws {
         let model = modelAfter("break figure-8\n" + WhyScripts.figure8)
         let row = try #require(model.state.explainedRowNumber)
-        let said = WhyViewModel(row, in: model).steps.map(\.outcome).joined(separator: "\n")
+        let said = WhyViewModel(row, in: model.state).steps.map(\.outcome).joined(separator: "\n")
         #expect(said.contains(/entry 2 is known to be on .* but is from term 2, not 4/))
         #expect(!said.contains("current term, so commitIndex advances"))
     }

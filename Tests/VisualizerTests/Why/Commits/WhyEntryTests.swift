@@ -106,6 +106,6 @@ struct WhyEntryTests {
             "cut n2 -> n1\ncut n3 -> n1\npropose n1 put x 1\nrun 20ms", showing: .disk,
             cluster: "nodes=3")
         #expect(model.world.states.allSatisfy { $0.lastIndex == 2 })
-        #expect(model.state.headline.more.contains("n1 cannot hear back from a majority"))
+        #expect(model.headline.more.contains("n1 cannot hear back from a majority"))
     }
 }

@@ -3,6 +3,7 @@ import TerminalUI
 import TestSupport
 import Testing
 
+@testable import LinearUI
 @testable import Controls
 @testable import Narrators
 @testable import Panes
@@ -189,7 +190,7 @@ struct ElectionExplanationTests {
     func leadersTerm() {
         let model = modelAfter(
             "campaign n1\nrun until leader == n1\nrun 50ms\nisolate n3\ncampaign n3\nrun 5ms")
-        let text = LinearPresenter(model).statusLine()
+        let text = LinearPresenter(model.state).statusLine()
         #expect(text.contains("n1 leads term 1, but the highest term is 2"))
     }
 
@@ -201,7 +202,7 @@ struct ElectionExplanationTests {
                 + "campaign n3\nrun 5ms\nheal\ncampaign n3\nrun 50ms")
         _ = pageAnswering("why stepped down n1", &model)
         let row = try #require(model.state.selectedRow)
-        let reading = WhyViewModel(row, in: model)
+        let reading = WhyViewModel(row, in: model.state)
         #expect(reading.sentence.hasPrefix("n1 steps down"))
         #expect(reading.rules.first == .higherTermWins)
         #expect(reading.steps.first?.operands == "term 4 > 1")
@@ -218,7 +219,7 @@ struct ElectionExplanationTests {
         _ = pageAnswering("why vote n3", &model)
         let row = try #require(model.state.selectedRow)
         #expect(
-            WhyViewModel(row, in: model).sentence.hasPrefix("n3 votes for \(given)"))
+            WhyViewModel(row, in: model.state).sentence.hasPrefix("n3 votes for \(given)"))
     }
 
     @Test("the fault budget says whether any node can reach a quorum, given cuts and crashes")
@@ -247,7 +248,7 @@ struct ElectionExplanationTests {
             HeadlineClaim(
                 of: model.world, try SimulatorAccess(to: model.world), model.history.events))
         #expect(!headline.more.contains("voted no") && !whyNoLeader(model).contains("denied"))
-        let why = WhyViewModel(try #require(model.state.story.lastRow(at: .messages)), in: model)
+        let why = WhyViewModel(try #require(model.state.story.lastRow(at: .messages)), in: model.state)
         #expect(why.sentence.contains("for a term before"))
         #expect(why.steps.contains { $0.outcome.contains("as a denial") } == (rules == "tinykv"))
     }

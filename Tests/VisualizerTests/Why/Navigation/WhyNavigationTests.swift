@@ -63,7 +63,7 @@ struct WhyNavigationTests {
             return nil
         }
         ask("why m\(lost[0])", &repair)
-        let row = repair.selectedRow.map { repair.story.rows[$0].events } ?? 0..<0
+        let row = repair.state.selectedRow.map { repair.state.story.rows[$0].events } ?? 0..<0
         #expect(
             repair.history.events[row].contains { event in
                 if case .network(.lost(lost[0], _, _, _, _)) = event.kind { return true }

@@ -21,9 +21,9 @@ struct WhyPageTests {
         var model = modelAfter(
             "cluster nodes=4 voters=n1..n3 seed=2\nbreak second-change\nrun until leader\n"
                 + "run 100ms\nchange leader v4\nchange leader r1")
-        #expect(WhyView(model: model).paragraphs.contains { $0.text == "You did this." })
+        #expect(WhyView(state: model.state).paragraphs.contains { $0.text == "You did this." })
         model.lessonState.scriptExtent = ScriptExtent(of: model.history)
-        let texts = WhyView(model: model).paragraphs.map(\.text)
+        let texts = WhyView(state: model.state).paragraphs.map(\.text)
         #expect(texts.contains("The script did this."))
         #expect(!texts.contains("You did this."))
     }
@@ -76,7 +76,7 @@ struct WhyPageTests {
         var model = try calmModel("nodes=3 disk=1ms", lines + "run until n1.commit == 4")
         model.selection.focus = .why
         model.followCause()
-        let why = WhyViewModel(try #require(model.state.explainedRowNumber), in: model)
+        let why = WhyViewModel(try #require(model.state.explainedRowNumber), in: model.state)
         #expect(why.sentence.hasSuffix("appends through entry 4 from term 1"))
         let number = try #require(why.causeSentence.firstMatch(of: /m(\d+)/).flatMap { Int($0.1) })
         let message = try MessageHistory(of: number, in: model.history).flight?.message
@@ -94,7 +94,7 @@ struct WhyPageTests {
             model.select(row: row)
             model.selection.focus = .why
             model.followCause()
-            pages.append(WhyViewModel(try #require(model.state.explainedRowNumber), in: model))
+            pages.append(WhyViewModel(try #require(model.state.explainedRowNumber), in: model.state))
         }
         #expect(pages.contains { $0.sentence == "n1 appends entry 6 from term 6" })
         let beats = pages.filter { $0.sentence.contains("MsgHeartbeat") }
@@ -116,7 +116,7 @@ struct WhyPageTests {
             "isolate n2\npropose n1 put x 1\nrun 50ms\ncrash n1\nheal\n"
                 + "campaign n2\nrun until n3.term == 2"
         )
-        let view = WhyView(model: model)
+        let view = WhyView(state: model.state)
         let logs = try #require(view.viewModel?.steps.last { !$0.operands.isEmpty })
         var buffer = ScreenBuffer(size: Size(width: 80, height: rows))
         view.render(in: buffer.bounds, on: &buffer)

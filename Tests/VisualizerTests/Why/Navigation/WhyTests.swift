@@ -19,7 +19,7 @@ struct WhyTests {
 
     private func pane(_ model: Model, _ size: Size) -> [String] {
         var buffer = ScreenBuffer(size: size)
-        WhyView(model: model).render(in: buffer.bounds, on: &buffer)
+        WhyView(state: model.state).render(in: buffer.bounds, on: &buffer)
         return buffer.text.split(separator: "\n").map(String.init)
     }
 
@@ -34,7 +34,7 @@ struct WhyTests {
         #expect(text.contains("(§5.4.1)"))
         #expect(text.contains("Then "))
         #expect(text.contains("Try: w its cause"))
-        #expect(WhyView(model: model).sources.hasPrefix("§5.4.1"))
+        #expect(WhyView(state: model.state).sources.hasPrefix("§5.4.1"))
         press("z", on: &model)
         #expect(screen(of: model).text.contains("§5.4.1, §5.1"))
     }
@@ -62,7 +62,7 @@ struct WhyTests {
         var model = modelAfter(session)
         for row in sample(4, of: model.state.story.rows.indices) {
             model.state.selectedRow = row
-            let paragraphs = WhyView(model: model).paragraphs
+            let paragraphs = WhyView(state: model.state).paragraphs
             for (columns, rows) in [(78, 2), (78, 3), (33, 20), (33, 8), (118, 36)] {
                 let lines = WhyPage(paragraphs, columns: columns, rows: rows, .unicode).lines
                     .filter { !$0.spans.isEmpty }
@@ -139,7 +139,7 @@ struct WhyTests {
             playing.elapse(microseconds: 100_000)
             var model = playing
             press(" ", on: &model)
-            let headline = model.state.headline
+            let headline = model.headline
             let lines = screen(of: model).text.split(separator: "\n")
             #expect(lines[0].hasPrefix(" " + headline.text))
             #expect(lines[1].hasPrefix(" " + headline.more) || headline.more.isEmpty)
