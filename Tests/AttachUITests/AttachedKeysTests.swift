@@ -5,6 +5,7 @@ import RaftSim
 import Testing
 
 @testable import Controls
+@testable import LinearUI
 @testable import Panes
 @testable import UIState
 @testable import Visualizer
@@ -44,7 +45,7 @@ struct AttachedKeysTests {
         let screen = try AttachedScreen(after: "elect")
         screen.press(keys)
         #expect(screen.model.history.stepCount == 1 && screen[1].known.contains(.log))
-        #expect(Action.stepBack.disabledReason(in: screen.model) != nil)
+        #expect(Action.stepBack.disabledReason(in: screen.model.state) != nil)
     }
 
     @Test("what the adapter does not report is unknown")
@@ -168,7 +169,7 @@ struct AttachedKeysTests {
         let screen = try AttachedScreen(after: "elect")
         let sentences = ["ww", "w"].map { keys in
             screen.press(keys)
-            return screen.model.state.explainedRow.map(screen.model.headline)
+            return screen.model.state.explainedRow.map(screen.model.state.headline)
         }
         #expect(
             sentences == [

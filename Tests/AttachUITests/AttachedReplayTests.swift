@@ -129,7 +129,9 @@ struct AttachedReplayTests {
         var model = Model(walkthrough: walkthrough, size: screen.model.size)
         for key in ":goto 3\nwz" { model.handle(key == "\n" ? .enter : .character(key)) }
         #expect(model.screenText.contains("n2 prints: granted: true"))
-        for action in [Action.fault, .rebuild] { #expect(action.disabledReason(in: model) != nil) }
+        for action in [Action.fault, .rebuild] {
+            #expect(action.disabledReason(in: model.state) != nil)
+        }
     }
 
     @Test("a recording yields each branch's commands, and the first one that differs")

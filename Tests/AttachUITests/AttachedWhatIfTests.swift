@@ -19,7 +19,7 @@ struct AttachedWhatIfTests {
     }
 
     private func finish(_ screen: AttachedScreen) {
-        while screen.model.isSearching { screen.model.advanceSearch() }
+        while screen.model.state.isSearching { screen.model.advanceSearch() }
     }
 
     @Test("w leads to the isolation, and without it the candidate wins", .slow)

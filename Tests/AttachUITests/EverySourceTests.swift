@@ -6,6 +6,7 @@ import TestSupport
 import Testing
 
 @testable import Controls
+@testable import LinearUI
 @testable import Panes
 @testable import SideViews
 @testable import UIState

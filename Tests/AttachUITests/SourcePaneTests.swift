@@ -25,7 +25,7 @@ struct SourcePaneTests {
 
     /// The number of the selected line.
     private func line(_ model: Model) -> Int? {
-        model.source?.listing(in: model).rows.first(where: \.isSelected)?.number
+        model.state.source?.listing(in: model.state).rows.first(where: \.isSelected)?.number
     }
 
     @Test("it opens at the change that broke the rule, and an accessor opens with a key")
@@ -42,7 +42,7 @@ struct SourcePaneTests {
     func makesRoom(key: String) throws {
         let screen = try screen()
         screen.press("#" + key)
-        #expect(screen.model.source?.isOpen == false)
+        #expect(screen.model.state.source?.isOpen == false)
     }
 
     @Test("w goes back to the restart and then to the vote that it lost, and escape returns")
@@ -90,7 +90,7 @@ struct SourcePaneTests {
     func canceling() throws {
         let screen = try screen(after: "timeout n1; tick 50")
         let task = try #require(screen.model.source?.longTask)
-        var (now, shown) = (0, "")
+        var (now, shown) = (Int64(0), "")
         task.screen = (
             {
                 now += 600_000
@@ -153,7 +153,7 @@ struct SourcePaneTests {
         ] {
             let screen = try screen(traced: traced)
             screen.press("#")
-            #expect(screen.notice.contains(words) && screen.model.source?.isOpen == false)
+            #expect(screen.notice.contains(words) && screen.model.state.source?.isOpen == false)
             #expect(screen.model.world.stoppingFinding != nil)
         }
     }

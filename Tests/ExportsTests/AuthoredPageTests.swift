@@ -41,7 +41,7 @@ struct AuthoredPageTests {
             if author.model.runner.narration.first(where: { $0.order == item.order })?.later
                 != item.later
             {
-                seen.travel(to: ExactPlace(seen.history.place, later: item.later))
+                seen.state.travel(to: ExactPlace(seen.history.place, later: item.later))
             }
             return (caption, seen)
         }
@@ -102,7 +102,7 @@ struct AuthoredPageTests {
         }
         model.selection = original.selection
         model.state.highlightChanges()
-        if let page = original.focusedPage { model.look(at: .focus(page.focus)) }
+        if let page = original.state.focusedPage { model.look(at: .focus(page.focus)) }
         return model
     }
 
@@ -171,19 +171,21 @@ struct AuthoredPageTests {
                 try terminal.read(events.removeFirst()[2] as? String ?? "")
             }
             let seen: Model = published(page.seen, after: earlierFocus)
-            earlierFocus = page.seen.focusedPage?.focus ?? earlierFocus
+            earlierFocus = page.seen.state.focusedPage?.focus ?? earlierFocus
             var screen = ScreenBuffer(size: seen.size)
             RootView(seen).render(in: screen.bounds, on: &screen)
             // Below some captions, a film has no headline whose entry the picture would mark.
-            let layout: ScreenLayout = try #require(seen.layout)
+            let layout: ScreenLayout = try #require(seen.state.layout)
             // History may have the same words, below the table.
             let top: String = terminal.text.split(separator: "\n", omittingEmptySubsequences: false)
                 .prefix(layout.table?.y ?? 0).joined(separator: "\n")
-            if let table = layout.table, !top.contains(seen.shownHeadline(seen.l10n).text) {
+            if let table = layout.table, !top.contains(seen.state.shownHeadline(seen.l10n).text) {
                 screen.fill(table)
-                seen.picture(in: layout, under: nil)?.render(on: &screen)
+                seen.state.picture(in: layout, under: nil)?.render(on: &screen)
             }
-            for area in [seen.layout?.table, seen.layout?.rect(of: .messages)].compactMap(\.self) {
+            for area in [seen.state.layout?.table, seen.state.layout?.rect(of: .messages)]
+                .compactMap(\.self)
+            {
                 #expect(terminal.text.contains(screen.text(in: area)))
                 let words = FilmPlayer.texts(
                     ofStill: ScreenSVG(theme: .plain, title: "").svg(screen.compacting([area])))
@@ -207,10 +209,10 @@ struct AuthoredPageTests {
         for (moment, page) in zip(moments, pages) {
             let stop: [Any] = stops[try #require(Int(moment.prefix { $0.isNumber }))]
             #expect(stop[0] as? Int == page.seen.world.steps)
-            #expect(stop[1] as? Int == page.seen.world.now.microseconds)
+            #expect(stop[1] as? Int == Int(page.seen.world.now.microseconds))
             let number = try #require(moment.firstMatch(of: /data-scene="(\d+)"/)?.output.1)
             let scene: [String: Any] = scenes[try #require(Int(number))]
-            #expect(scene["time"] as? Int == page.seen.world.now.microseconds)
+            #expect(scene["time"] as? Int == Int(page.seen.world.now.microseconds))
             let figures: [PageFigure] = [80, 60].compactMap {
                 PageFigure(sideViewOf: published(page.seen), columns: $0)
             }

@@ -64,7 +64,7 @@ struct MessageCatalogTests {
         let english = try MessageCatalogTests.english()
         #expect(english.forms(of: "event.wait") == ["it waits for the disk", "waits"])
         #expect(english.say("event.wait") == "it waits for the disk")
-        #expect(english.forms(of: "event.crashed", "node" => "n2") == ["n2 crashes"])
+        #expect(english.forms(of: "event.crashed", ["node" => "n2"]) == ["n2 crashes"])
     }
 
     @Test("a key without a message is shown as the key itself")

@@ -52,7 +52,7 @@ struct RunExcerptTests {
         #expect(guessed.observed.time == 894_000_000, "nobody waits one millisecond")
         for (unit, time) in [("ms", 894_000), ("s", 894_000_000), ("us", 894)] {
             let window = try Self.window(of: "0 CLUSTER unit=\(unit)\n" + run)
-            #expect(window.lines.last?.observed.time == time, "\(unit)")
+            #expect(window.lines.last?.observed.time == Int64(time), "\(unit)")
         }
     }
 

@@ -67,7 +67,10 @@ struct WidgetTests {
         ])
     func bar(part: Int, whole: Int, shown: String) {
         #expect(
-            drawn(ProgressBar(part: part, of: whole, style: .timer), 7, 1, glyphs: .ascii).text
+            drawn(
+                ProgressBar(part: Int64(part), of: Int64(whole), style: .timer), 7, 1,
+                glyphs: .ascii
+            ).text
                 == shown)
     }
 

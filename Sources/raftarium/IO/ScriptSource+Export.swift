@@ -51,6 +51,14 @@ extension ScriptSource {
         return nil
     }
 
+    /// A stored script may start at a larger index or term than a browser can count to.
+    func warnIfBeyondBrowser(_ script: ExportSource) {
+        let start: Position = script.history.world.options.start
+        guard max(start.index, start.term) > NumberLimit.inBrowser else { return }
+        printError(
+            say("cli.export.beyondBrowser", "file" => name, "limit" => NumberLimit.inBrowser))
+    }
+
     /// Names the captions that an export leaves out, and those that may be false.
     func warnOfCaptions(of script: ExportSource, in span: ExportSource.Span) {
         for (branch, captions) in script.captionsOnOtherBranches {

@@ -48,7 +48,7 @@ struct RandomAuthor {
         let lasts: Bool = phrase.hasPrefix(":look") || phrase.hasPrefix(":focus")
         if lasts, model.history.exactPlace != model.history.exactTip { return }
         press(phrase)
-        while model.isSearching { model.advanceSearch() }
+        while model.state.isSearching { model.advanceSearch() }
         while model.modes.prompt != nil || model.modes.overlay != nil
             || model.selection.focus == .history
         { press("⎋") }

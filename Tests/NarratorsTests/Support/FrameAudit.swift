@@ -87,7 +87,7 @@ struct FrameAudit {
     /// The text of a node's lines, with single blanks between the words.
     private func band(of node: NodeID) -> String {
         guard let layout = model.state.layout,
-            let rows = NodeTableView(model, layout)?.layout.band(of: node)?.rows
+            let rows = NodeTableView(model.state, layout)?.layout.band(of: node)?.rows
         else { return "" }
         var buffer = ScreenBuffer(size: model.size)
         RootView(model).render(in: buffer.bounds, on: &buffer)

@@ -18,7 +18,7 @@ extension GroundTruth {
         var named: Event?
         for page in 1...Self.chainLength {
             guard let index = model.state.explainedRowNumber else { return (page - 1, nil) }
-            let why = WhyViewModel(index, in: model)
+            let why = WhyViewModel(index, in: model.state)
             guard confirms(why, named: named) else {
                 return (page, "\(why.subject): \(why.sentence) / \(why.causeSentence)")
             }

@@ -4,6 +4,7 @@ import TestSupport
 
 @testable import Controls
 @testable import Exports
+@testable import LinearUI
 @testable import Narrators
 @testable import Panes
 @testable import Scenes
@@ -75,7 +76,7 @@ struct ViewAudit {
         let leads = truth.currentLeader == id
         expect(pageFacts["leader"] as? Int == number, leads, "\(id) leads on the web")
         expect(
-            LinearPresenter(model).statusLine().contains("\(id) leads"), leads,
+            LinearPresenter(model.state).statusLine().contains("\(id) leads"), leads,
             "\(id) leads in linear mode")
     }
 
@@ -96,7 +97,7 @@ struct ViewAudit {
         expect(firstIndex(in: notes, "conflict"), conflict, "\(id)'s conflict on its page")
         expect(firstIndex(in: notes, "not on disk"), unwritten, "\(id)'s disk on its page")
         expect(firstIndex(in: notes, "missing"), firstMissing(at: id), "\(id)'s gap on its page")
-        let lines = LinearLogPresenter(model).log(of: id)
+        let lines = LinearLogPresenter(model.state).log(of: id)
         expect(firstIndex(in: lines, "conflict"), conflict, "\(id)'s conflict in linear mode")
         expect(
             firstIndex(in: lines, "Not committed"), entries.first { !truth.isCommitted($0) }?.index,

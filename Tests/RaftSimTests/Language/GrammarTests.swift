@@ -71,7 +71,7 @@ struct GrammarTests {
             (999_999, "999.999ms"), (1_043_000, "1.043s"), (60_000_000, "60s"),
             (1_000_001, "1.000001s"),
         ])
-    func spans(microseconds: Int, text: String) {
+    func spans(microseconds: Microseconds, text: String) {
         #expect(Duration.microseconds(microseconds).description == text)
         #expect(VirtualTime(microseconds: microseconds).description == text)
         #expect(Duration(text) == .microseconds(microseconds))

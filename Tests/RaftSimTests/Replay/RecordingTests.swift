@@ -27,7 +27,7 @@ struct RecordingTests {
         var line: String?
         switch random.next(below: 15) {
         case 0, 1, 2:
-            let span = Duration(microseconds: random.next(below: 200_000))
+            let span = Duration(microseconds: Int64(random.next(below: 200_000)))
             runner.history?.advance(to: now + span)
         case 3: for _ in 0..<random.next(below: 20) { runner.history?.stepForward() }
         case 4: runner.history?.go(toMove: random.next(below: moves + 1))
@@ -49,7 +49,7 @@ struct RecordingTests {
             let name = branches[random.next(below: branches.count)].name
             line = "rename \"\(name)\" \"b\(random.next(below: 1_000))\""
         case 14:
-            let time = VirtualTime(microseconds: random.next(below: now.microseconds + 1))
+            let time = VirtualTime(microseconds: random.next(in: 0...now.microseconds))
             runner.history?.go(toMove: moves, clock: time)
         case 10: line = ["timers align", "set loss=5%", "set loss=0%"][random.next(below: 3)]
         default: line = ["say \"a\"", "mark \"b\"", "expect no violation"][random.next(below: 3)]

@@ -124,7 +124,7 @@ struct LanguageSamples {
         case 21: .isolate(node())
         case 22: flip() ? .rejoin(node()) : .heal(flip() ? nil : link())
         case 23: .link(link(), faults())
-        case 24: .message(1 + number(TokenReader.numberLimit - 1), .deliver)
+        case 24: .message(1 + number(NumberLimit.stored - 1), .deliver)
         case 25: .message(1 + number(99), .drop)
         case 26: .message(1 + number(99), .duplicate)
         case 27: .message(1 + number(99), .delay(duration()))
@@ -207,7 +207,7 @@ struct LanguageSamples {
         case .duration(let low, let high): .duration(min(high, low + duration()))
         case .range: .range(range())
         case .number(let range): .number(random.next(in: range.lowerBound...1_000))
-        case .size(let range): .size(range.lowerBound + number(10_000))
+        case .size(let range): .size(range.lowerBound + Int64(number(10_000)))
         case .machine: .machine(pick(Machine.allCases))
         case .keys: .keys(KeyRange(start: Array("b".utf8), end: flip() ? [] : Array("p".utf8)))
         case .share: .share(number(1_000_000))
@@ -255,7 +255,7 @@ struct LanguageSamples {
         case 4:
             .number(
                 node(), pick(NumberField.allCases), pick(Comparison.allCases),
-                number(TokenReader.numberLimit))
+                number(NumberLimit.stored))
         case 5:
             .peer(
                 node(), pick(PeerField.allCases), pick(Equality.allCases),
@@ -340,7 +340,7 @@ struct LanguageSamples {
 
     private mutating func duration() -> Duration {
         let longest = pick([1_000, 1_000_000, 1_000_000_000, Duration.max.microseconds])
-        return .microseconds(number(longest))
+        return .microseconds(Int64(number(Int(longest))))
     }
 
     private mutating func range() -> DurationRange {

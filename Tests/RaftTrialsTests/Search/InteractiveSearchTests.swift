@@ -16,7 +16,7 @@ struct InteractiveSearchTests {
         var model = Model(runner: runner, otherwise: ClusterSetup())
         for line in lines {
             model.acceptCommand(line)
-            while model.isSearching { model.advanceSearch() }
+            while model.state.isSearching { model.advanceSearch() }
         }
         return model
     }
@@ -56,7 +56,9 @@ struct InteractiveSearchTests {
             return #expect(Bool(false), "no page")
         }
         #expect(page.lines.first?.hasPrefix("inconclusive: not found within 3 steps") == true)
-        #expect(!model.isSearching && model.history.moves == 0 && model.history.branches.count == 1)
+        #expect(
+            !model.state.isSearching && model.history.moves == 0
+                && model.history.branches.count == 1)
     }
 
     @Test(
@@ -77,7 +79,7 @@ struct InteractiveSearchTests {
         #expect(model.lessonState.presentation != nil && model.world.violation == nil)
         for _ in 0..<30 { model.update(.nextStop) }
         var buffer = ScreenBuffer(size: model.size, glyphs: model.glyphs)
-        HeadlineView(model: model).render(in: buffer.bounds, on: &buffer)
+        HeadlineView(state: model.state).render(in: buffer.bounds, on: &buffer)
         #expect(buffer.text.contains("Rule violated: a node votes for at most one"))
         model.acceptCommand("lessons off")
         #expect(model.world.nodes.count == 3 && model.world.violation != nil)
@@ -90,7 +92,7 @@ struct InteractiveSearchTests {
         model.handle(.resize(Size(width: 80, height: 24)))
         model.state.pin(.rows)
         var buffer = ScreenBuffer(size: Size(width: 80, height: 2), glyphs: model.glyphs)
-        HeadlineView(model: model).render(in: buffer.bounds, on: &buffer)
+        HeadlineView(state: model.state).render(in: buffer.bounds, on: &buffer)
         #expect(!model.playback.isPlaying)
         #expect(buffer.text.contains("Done."))
     }

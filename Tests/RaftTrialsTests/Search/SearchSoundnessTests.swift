@@ -82,7 +82,7 @@ struct SearchSoundnessTests {
         var model = Model(setup: ClusterSetup(nodeCount: 3))
         for line in lines {
             model.acceptCommand(line)
-            while model.isSearching { model.advanceSearch() }
+            while model.state.isSearching { model.advanceSearch() }
         }
         return model
     }

@@ -54,7 +54,7 @@ struct GradingPropertyTests {
             for key in keys {
                 let special: [Character: Key] = ["\n": .enter, "⎋": .escape]
                 model.handle(special[key] ?? .character(key))
-                while model.isSearching { model.advanceSearch() }
+                while model.state.isSearching { model.advanceSearch() }
                 if let result = model.lessonState.goals.first?.result(in: model.history) {
                     fewestActions = min(result.inputs, fewestActions ?? .max)
                 }

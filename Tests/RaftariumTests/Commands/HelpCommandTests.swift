@@ -255,7 +255,9 @@ struct HelpCommandTests {
         model.help.library = HelpLibrary.builtIn
         model.acceptCommand("help prevote")
         #expect(model.modes.overlay?.unwrapped(as: HelpOverlay.self)?.question == "prevote")
-        #expect(model.preferences.reply?.offer == .lesson("rejoin-with-prevote"))
+        #expect(
+            model.modes.overlay?.unwrapped(as: HelpOverlay.self)?.reply?.offer
+                == .lesson("rejoin-with-prevote"))
         // `stop` is the program's own word: its page is all that there is to say.
         #expect(HelpCommandTests.answer("stop").hasPrefix("stop when"))
     }

@@ -7,6 +7,8 @@ import TestSupport
 import Testing
 import Visualizer
 
+@testable import Controls
+@testable import UIState
 @testable import raftarium
 
 @Suite("The command line in another language")

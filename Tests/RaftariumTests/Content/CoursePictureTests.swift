@@ -38,7 +38,7 @@ struct CoursePictureTests: LessonPaging {
     func pictures(name: String) throws {
         for size in Self.sizes {
             let pages: [Model] = try screens(name, size: size)
-            let isRing: [Bool] = pages.map { $0.layout?.ring != nil }
+            let isRing: [Bool] = pages.map { $0.state.layout?.ring != nil }
             #expect(isRing == pages.map { $0.selection.picture == .ring }, "\(size)")
             #expect(zip(isRing, isRing.dropFirst()).count(where: !=) <= 1)
             for model in pages {

@@ -63,7 +63,7 @@ struct DocScreenTests {
         model.state.pause()
         for key in screen.keys {
             model.handle(key == "\n" ? .enter : key == "⎋" ? .escape : .character(key))
-            while model.isSearching { model.advanceSearch() }
+            while model.state.isSearching { model.advanceSearch() }
         }
         var buffer = ScreenBuffer(size: model.size, glyphs: .unicode)
         RootView(model).render(in: buffer.bounds, on: &buffer)

@@ -21,12 +21,13 @@ struct FocusFieldTests: LessonPaging {
     @Test("at 80x24, also in a lecture hall", .slow, arguments: courses)
     func fields(_ name: String) throws {
         var checked = 0
-        for (number, page) in try pages(name).enumerated() where page.focusedPage != nil {
+        for (number, page) in try pages(name).enumerated() where page.state.focusedPage != nil {
             for arrangement in [Arrangement.hall, .rows] {
                 var model: Model = page
                 model.size = TerminalUI.Size(width: 80, height: 24)
                 model.state.pin(arrangement)
-                let table = try #require(model.state.layout.flatMap { NodeTableView(model, $0) })
+                let table = try #require(
+                    model.state.layout.flatMap { NodeTableView(model.state, $0) })
                 let missing: [String] = missingParts(of: table, size: model.size)
                 #expect(missing == [], "page \(number + 1), \(arrangement)\n\(text(model))")
                 checked += 1

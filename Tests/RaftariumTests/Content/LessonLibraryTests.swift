@@ -91,7 +91,7 @@ struct LessonLibraryTests: LessonPaging {
     func headline() throws {
         let tops: [String] = try pages("exercise-a-leader-of-your-choice").map { page in
             var buffer = ScreenBuffer(size: TerminalUI.Size(width: 80, height: 3))
-            LargeHeadline(model: page).render(in: buffer.bounds, on: &buffer)
+            LargeHeadline(state: page.state).render(in: buffer.bounds, on: &buffer)
             return buffer.text
         }
         #expect(Set(tops).count == 1)

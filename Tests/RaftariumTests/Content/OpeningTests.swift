@@ -27,7 +27,7 @@ struct OpeningTests: LessonPaging {
 
     private func expectInspector(on message: Int, in model: Model) {
         var model: Model = model
-        model.apply(Inspector(model: model).open(message: message))
+        model.apply(Inspector(state: model.state).open(message: message))
         let page: MessageInspection? = model.modes.overlay?.unwrapped(as: MessageOverlay.self)?.page
         #expect(page?.rows.contains { $0.name == "link" } == true, "m\(message) has no contents")
         #expect(text(model).contains("m\(message) "))

@@ -74,7 +74,7 @@ struct PaperLessonTests: LessonPaging {
                     model.size = TerminalUI.Size(width: width, height: height)
                     model.state.pin(arrangement)
                     let layout = try #require(model.state.layout)
-                    let table = try #require(NodeTableView(model, layout))
+                    let table = try #require(NodeTableView(model.state, layout))
                     // A page with both ballots and remarks needs some of the cells' room.
                     let isCrowded: Bool =
                         !table.campaigns.isEmpty

@@ -81,7 +81,7 @@ struct GrowingLogTests {
     private static func watch(
         _ log: GrowingLog, frame: @escaping (Int) -> Void
     ) throws -> App<InMemoryTerminal> {
-        var (time, frames) = (0, 0)
+        var (time, frames) = (Int64(0), 0)
         let model = Model(walkthrough: try #require(try log.begin()))
         return App(
             model: model,

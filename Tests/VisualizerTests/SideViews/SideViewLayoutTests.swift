@@ -3,6 +3,7 @@ import TerminalUI
 import Testing
 
 @testable import Controls
+@testable import LinearUI
 @testable import Panes
 @testable import SideViews
 @testable import UIState

@@ -146,12 +146,15 @@ struct ActionFixture: Sendable {
                 holds: { $1.selection.side == $0.selection.side.moved(by: -1, in: $0.world) })
         case .picture:
             ActionFixture(
-                hasTints: true, holds: { $0.state.layout?.ring == nil && $1.state.layout?.ring != nil })
+                hasTints: true,
+                holds: { $0.state.layout?.ring == nil && $1.state.layout?.ring != nil })
         case .zoom: ActionFixture(holds: { !$0.selection.isZoomed && $1.selection.isZoomed })
         case .up: ActionFixture(before: keys("3"), holds: { $1.state.selectedNode == NodeID(2) })
         case .down: ActionFixture(before: keys("3"), holds: { $1.state.selectedNode == NodeID(4) })
-        case .pageUp: ActionFixture(before: keys("3"), holds: { $1.state.selectedNode == NodeID(1) })
-        case .pageDown: ActionFixture(before: keys("3"), holds: { $1.state.selectedNode == NodeID(5) })
+        case .pageUp:
+            ActionFixture(before: keys("3"), holds: { $1.state.selectedNode == NodeID(1) })
+        case .pageDown:
+            ActionFixture(before: keys("3"), holds: { $1.state.selectedNode == NodeID(5) })
         case .left:
             ActionFixture(
                 session: proposed, holds: { $1.selection.logOffset == $0.selection.logOffset + 1 })
@@ -268,7 +271,8 @@ struct ActionFixture: Sendable {
             ActionFixture(holds: { $0.playback.isForecastShown != $1.playback.isForecastShown })
         case .whatIf:
             ActionFixture(
-                session: proposed, holds: { $0.state.selectedEntry == nil && $1.state.selectedEntry != nil },
+                session: proposed,
+                holds: { $0.state.selectedEntry == nil && $1.state.selectedEntry != nil },
                 disabled: Disabled(reason: "there is no action or caption yet"))
         case .remove:
             ActionFixture(
@@ -318,17 +322,18 @@ struct ActionFixture: Sendable {
             ActionFixture(
                 session: leader, typed: "votes",
                 holds: {
-                    $0.state.selectedRow == nil && $1.state.selectedRow != nil && $1.input.search == "votes"
+                    $0.state.selectedRow == nil && $1.state.selectedRow != nil
+                        && $1.input.search == "votes"
                 })
         case .searchNext:
             ActionFixture(
                 session: leader, before: keys("/votes\nN"),
-                holds: { ($1.selectedRow ?? 0) > ($0.selectedRow ?? 0) },
+                holds: { ($1.state.selectedRow ?? 0) > ($0.state.selectedRow ?? 0) },
                 disabled: Disabled(reason: "you have not searched yet"))
         case .searchPrevious:
             ActionFixture(
                 session: leader, before: keys("/votes\n"),
-                holds: { ($1.selectedRow ?? 0) < ($0.selectedRow ?? 0) },
+                holds: { ($1.state.selectedRow ?? 0) < ($0.state.selectedRow ?? 0) },
                 disabled: Disabled(reason: "you have not searched yet"))
         case .why:
             ActionFixture(
@@ -472,7 +477,9 @@ final class EchoingSource: SourcePane, SourceFacts {
     func stopsPlayback(in model: inout Model) -> Bool { false }
     func listing(in state: ScreenState) -> SourceListing { SourceListing(note: "No lines.") }
     func fields(of node: NodeID, in state: ScreenState) -> [(text: String, isChanged: Bool)] { [] }
-    func fields(ofMessage number: Int, in state: ScreenState) -> [(name: String, value: String)] { [] }
+    func fields(ofMessage number: Int, in state: ScreenState) -> [(name: String, value: String)] {
+        []
+    }
 
     func perform(_ action: Action, in model: inout Model) -> Bool {
         if isOpen, action == .back {

@@ -120,7 +120,7 @@ class LiveScreen {
   /** @param {string} notice */
   recover(notice) {
     // A program that stops by itself would do so after every restart.
-    if (this.hasStoppedSinceInput) showNotice(say('cannotOpen', { problem: say('beyondLimits') }));
+    if (this.hasStoppedSinceInput) showNotice(say('stoppedAgain'));
     else this.reopen(notice);
     this.hasStoppedSinceInput = true;
   }

@@ -31,7 +31,18 @@ extension Model {
         if let picture = moment.picture, picture != selection.picture {
             selection.picture = picture
         }
+        rememberLastAction()
         return true
+    }
+
+    /// A session that is opened again has no jumps to go back through, but its last action may be
+    /// the one that has stopped the program.
+    private mutating func rememberLastAction() {
+        guard !state.isOnScript, lessonState.tour == nil,
+            let move = history.actionMoves.last(where: { $0 <= history.moves })
+        else { return }
+        let before = ExactPlace(Place(branch: history.current, moves: move - 1), later: .zero)
+        playback.jumps.leave(before, actingOn: history.current)
     }
 
     private mutating func present(page number: Int) {

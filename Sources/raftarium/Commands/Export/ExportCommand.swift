@@ -312,6 +312,7 @@ struct ExportCommand: ParsableCommand, ValidatedCommand {
             let span = try script.span(
                 from: from.map { chapters[$0] ?? $0 }, to: to.map { chapters[$0] ?? $0 })
             if remembered == nil { source.warnOfCaptions(of: script, in: span) }
+            if page != nil { source.warnIfBeyondBrowser(script) }
             try progress.showing(source.name) {
                 for output in outputs { try checkSize(output.kind, script, span) }
             }

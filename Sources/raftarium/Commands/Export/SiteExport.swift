@@ -76,6 +76,7 @@ struct SiteExport {
             try script.checkSize(
                 of: script.whole, limit: ExportCommand.pageStepLimit, skipsIdle: true)
             source.warnOfCaptions(of: script, in: script.whole)
+            source.warnIfBeyondBrowser(script)
             let name = source.publicName.dropLast(
                 source.name.hasSuffix(".raft") ? ".raft".count : 0)
             return Site.Page(
