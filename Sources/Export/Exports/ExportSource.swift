@@ -21,7 +21,7 @@ package struct ExportSource: Sendable {
     /// Returns the lines of the user's code that a recorded step contains.
     package var sourceRows: @Sendable (_ step: String) -> [SourceListing.Row] = { _ in [] }
     /// The history may be at any position; each export first moves to its own starting point.
-    let history: History
+    package let history: History
     private(set) var legs: [Leg]
     /// Whether its captions tell the main events of a session that has none of its own.
     private(set) var hasEventCaptions = false

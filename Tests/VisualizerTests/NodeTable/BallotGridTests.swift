@@ -88,7 +88,7 @@ struct BallotGridTests {
         #expect(screen(of: model).text.contains(/RequestVote.*n1.*n3, and its reply m\d+/))
         press("⎋w", on: &model)
         #expect(
-            model.state.explainedRow.map(model.headline)?.contains(
+            model.state.explainedRow.map(model.state.headline)?.contains(
                 "n3 refuses to vote for n1") == true)
         press("⎋", on: &model)
         #expect(model.history.isAtTip && model.state.selectedCampaign?.candidate == NodeID(1))

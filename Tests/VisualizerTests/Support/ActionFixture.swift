@@ -359,26 +359,26 @@ struct ActionFixture: Sendable {
             ActionFixture(
                 session: leader, typed: "n2 votes",
                 holds: {
-                    $1.filter.nodes == [NodeID(2)] && $1.filter.kinds == [.votes]
-                        && $1.visibleRows.count < $0.visibleRows.count
+                    $1.state.filter.nodes == [NodeID(2)] && $1.state.filter.kinds == [.votes]
+                        && $1.state.visibleRows.count < $0.state.visibleRows.count
                 })
         case .copy:
             ActionFixture(holds: {
                 $0.input.clipboard == nil && $1.input.clipboard?.isEmpty == false
             })
-        case .halfPageUp: ActionFixture(before: keys("3"), holds: { $1.selectedNode == NodeID(1) })
+        case .halfPageUp: ActionFixture(before: keys("3"), holds: { $1.state.selectedNode == NodeID(1) })
         case .halfPageDown:
-            ActionFixture(before: keys("3"), holds: { $1.selectedNode == NodeID(5) })
+            ActionFixture(before: keys("3"), holds: { $1.state.selectedNode == NodeID(5) })
         case .logStart:
             ActionFixture(
                 session: proposed,
                 holds: { $0.selection.logOffset == 0 && $1.selection.logOffset > 0 })
         case .selectLeader:
             ActionFixture(
-                session: leader, holds: { $1.selectedNode == $1.world.leader },
+                session: leader, holds: { $1.state.selectedNode == $1.world.leader },
                 disabled: Disabled(reason: "there is no leader"))
         case .back:
-            ActionFixture(before: keys("3"), holds: { $0.selectedNode != $1.selectedNode })
+            ActionFixture(before: keys("3"), holds: { $0.state.selectedNode != $1.state.selectedNode })
         case .suspend: ActionFixture(holds: { $1.wantsSuspend && !$0.wantsSuspend })
         case .quit: ActionFixture(holds: { $1.hasQuit && !$0.hasQuit })
         default:
