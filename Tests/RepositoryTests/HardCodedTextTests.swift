@@ -4,7 +4,7 @@ import Testing
 /// All user-facing text belongs in `Sources/Content/Languages/en.toml`, not in the code.
 @Suite("Hard-coded English")
 struct HardCodedTextTests {
-    /// The modules whose sentences are not for the user: they read logs and help texts, or write Go.
+    /// The modules whose sentences aren't for the user: they read logs and help texts, or write Go.
     static let exempt: Set = [
         "LogEvents", "LogChecker", "Incidents", "Forecasts", "HelpSearch", "ContentLibrary",
         "AttachCore", "AttachTrials", "AttachProcess", "AttachGo",
@@ -19,6 +19,9 @@ struct HardCodedTextTests {
 
     /// Allowed literals: their file, their prefix and the reason.
     static let allowed: [(path: String, start: String, reason: String)] = [
+        ("PageEngine/Traps.swift", "", "warnings of the compiler"),
+        ("AttachUI/StepWriter.swift", "PEERS", "a line of the log format"),
+        ("AttachUI/StoreLines.swift", "", "fields of the log format"),
         ("Exports/SVG/LadderSVG.swift", "system-ui", "names of fonts"),
         ("Exports/Markdown/MarkdownArticle.swift", "<details>", "tags"),
         ("Exports/Markdown/Handout+Text.swift", "<details>", "tags"),

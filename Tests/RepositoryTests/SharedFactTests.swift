@@ -39,7 +39,7 @@ struct SharedFactTests {
             instead: "clusterConfiguration", exceptions: aiming + ["/TraceWriter."]),
         Shortcut(
             clue: "count", pattern: #"count / 2 \+ 1|2 \* .*count > |count \* 2 > "#,
-            instead: "Quorum"),
+            instead: "Quorum", exceptions: ["/WordHash."]),
         // These read one node's log or disk: what a step or a crash did to it, or its commands.
         Shortcut(
             clue: ".matches(", pattern: #"(log|entries)\??\.matches\("#,

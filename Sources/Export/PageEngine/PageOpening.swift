@@ -1,5 +1,3 @@
-import Localization
-
 /// Makes the model for a page's request to open something.
 struct PageOpening {
     enum Kind: String {

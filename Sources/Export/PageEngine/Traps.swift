@@ -1,4 +1,4 @@
-// These shadow what compiles but goes wrong in a browser, so that `.ci/engine --check` names each use.
+// These shadow what compiles but goes wrong in a browser, so that `.ci/engine --check` names it.
 
 extension DefaultStringInterpolation {
     @available(*, deprecated, message: "Embedded Swift cannot print this value")

@@ -44,7 +44,8 @@ struct LinearPresenter: StateLocalizing {
         var parts = [
             say(
                 "linear.step",
-                "stepCount" => state.history.stepCount, "of" => of, "now" => format.time(world.now)),
+                "stepCount" => state.history.stepCount, "of" => of,
+                "now" => format.time(world.now)),
             leader,
         ]
         if let commit = states.compactMap({ $0.commit }).max() {

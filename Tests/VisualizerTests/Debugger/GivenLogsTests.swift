@@ -2,8 +2,8 @@ import RaftSim
 import TerminalUI
 import Testing
 
-@testable import LinearUI
 @testable import Controls
+@testable import LinearUI
 @testable import Panes
 @testable import UIState
 @testable import Visualizer
@@ -117,7 +117,7 @@ struct GivenLogsTests {
 
     @Test("W answers at once in a high term that has had no leader")
     func highTerm() {
-        let model: Model = modelAfter(keys: ":cluster nodes=3 start=5/1000000000000\nW")
+        let model: Model = modelAfter(keys: ":cluster nodes=3 start=5/1000000000\nW")
         #expect(model.modes.page != nil)
     }
 

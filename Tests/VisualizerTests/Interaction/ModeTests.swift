@@ -25,7 +25,9 @@ struct ModeTests {
             return model
         }
 
-        func isOpen(in model: Model) -> Bool { model.modes.active(in: model.state)[0].unwrapped(as: mode) != nil }
+        func isOpen(in model: Model) -> Bool {
+            model.modes.active(in: model.state)[0].unwrapped(as: mode) != nil
+        }
     }
 
     /// A cluster with a leader, a mark, several actions and two branches.
@@ -70,7 +72,9 @@ struct ModeTests {
         var model = modelAfter("run 5ms")
         model.handle(.character("g"))
         model.handle(key)
-        #expect(!model.modes.active(in: model.state).contains { $0.unwrapped(as: KeyChord.self) != nil })
+        #expect(
+            !model.modes.active(in: model.state).contains { $0.unwrapped(as: KeyChord.self) != nil }
+        )
         #expect(model.input.notice?.isError != true)
     }
 
@@ -117,11 +121,14 @@ struct ModeTests {
     func stacking(keys: String) {
         var model = Self.start
         press(keys, on: &model)
+        // The list of actions is open without being on the stack.
+        func openModes() -> Int { model.modes.active(in: model.state).count }
+        let usual: Int = Self.start.modes.active(in: Self.start.state).count
         for count in [2, 1] {
-            #expect(model.modes.all.count == count)
+            #expect(openModes() == usual + count)
             model.handle(.escape)
         }
-        #expect(model.modes.all.isEmpty)
+        #expect(openModes() == usual)
     }
 
     @Test("the wheel over the nodes selects a node, and keeps the selection in the list of actions")

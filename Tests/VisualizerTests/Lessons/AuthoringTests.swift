@@ -198,7 +198,9 @@ struct AuthoringTests {
         press("⇟", on: &reader)
         #expect(reader.selection.focus == seen.selection.focus)
         #expect(reader.modes.overlay?.subject == seen.modes.overlay?.subject)
-        #expect(reader.state.explainedRow.map(reader.state.headline) == seen.state.explainedRow.map(seen.state.headline))
+        #expect(
+            reader.state.explainedRow.map(reader.state.headline)
+                == seen.state.explainedRow.map(seen.state.headline))
         #expect(reader.state.pictured.world.steps == seen.state.pictured.world.steps)
         #expect(PageFigure(sideViewOf: reader) != nil)
         press("⇟⇟", on: &reader)

@@ -93,7 +93,8 @@ struct RevisionTests {
         type("mark Committed")
         try edit("propose leader put y")
         let (caption, reader) = try lastPage()
-        #expect(reader.state.headline(reader.l10n).text == "n2 commits entry 2" && !caption.isUnchecked)
+        #expect(
+            reader.state.headline(reader.l10n).text == "n2 commits entry 2" && !caption.isUnchecked)
         #expect(reader.state.marksHere.map(\.place.moves) == [caption.place.moves])
     }
 

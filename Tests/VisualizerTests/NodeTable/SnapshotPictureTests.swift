@@ -221,8 +221,10 @@ struct SnapshotPictureTests {
 
     @Test("the Snapshots view keeps the last results")
     func charts() {
-        let charts: [StageChart] = SnapshotsView(context: Self.restarted("run 1s").state.sideContext)
-            .charts
+        let charts: [StageChart] = SnapshotsView(
+            context: Self.restarted("run 1s").state.sideContext
+        )
+        .charts
         #expect(
             charts.map { $0.stages.filter { $0.progress == .passed }.map(\.kind) } == [
                 [.generate, .send, .receive, .install, .load],

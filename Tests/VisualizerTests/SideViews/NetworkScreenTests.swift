@@ -76,6 +76,7 @@ struct NetworkScreenTests {
         #expect(cut[NodeID(1), NodeID(2)].isCut && !cut[NodeID(2), NodeID(1)].isCut)
         #expect(!modelAfter(keys: "rra\na\n").world.network[NodeID(1), NodeID(2)].isCut)
         #expect(
-            Set(modelAfter(keys: "rr").state.menu.map(\.key)).count == modelAfter(keys: "rr").state.menu.count)
+            Set(modelAfter(keys: "rr").state.menu.map(\.key)).count
+                == modelAfter(keys: "rr").state.menu.count)
     }
 }

@@ -4,8 +4,8 @@ import TerminalUI
 import TestSupport
 import Testing
 
-@testable import LinearUI
 @testable import Controls
+@testable import LinearUI
 @testable import Panes
 @testable import Scenes
 @testable import SideViews
@@ -42,7 +42,8 @@ struct NetworkViewTests {
         model.perform("link n1 -> n2 loss=0.25%")
         #expect(model.l10n.share(2_500) == "0.25%")
         #expect(
-            LinearPresenter(model.state).sideView(.network).contains { $0.contains("0.25 percent") })
+            LinearPresenter(model.state).sideView(.network).contains { $0.contains("0.25 percent") }
+        )
     }
 
     @Test("a lesson can point to every side view", arguments: SideView.allCases)

@@ -153,7 +153,8 @@ struct MeaningTests {
         var user = try Stepper(
             "cluster nodes=7 seed=24 ordered=on\nrun 1s\ncampaign n1\ncampaign n2\ncampaign n3")
         while user.headline != "Nobody wins term 2", user.step() {}
-        let why = WhyViewModel(try #require(user.model.state.explainedRowNumber), in: user.model.state)
+        let why = WhyViewModel(
+            try #require(user.model.state.explainedRowNumber), in: user.model.state)
         let votes = "n1 has 3 votes, n2 has 2 votes and n3 has 2 votes; a winner needs 4 of the 7"
         #expect(why.causeSentence.hasPrefix(votes))
         let starts: String = try #require(why.steps.first).text
@@ -166,7 +167,8 @@ struct MeaningTests {
             "cluster nodes=5 seed=3\npartition n1 n2 | n3 n4 n5\n"
                 + "campaign n1\ncampaign n3\ncampaign n5")
         while user.headline != "Nobody wins term 1", user.step() {}
-        let why = WhyViewModel(try #require(user.model.state.explainedRowNumber), in: user.model.state)
+        let why = WhyViewModel(
+            try #require(user.model.state.explainedRowNumber), in: user.model.state)
         #expect(user.model.world.campaigns.latest(of: NodeID(3))?.votes.granted.count == 1)
         #expect(why.causeSentence.contains("n3 has 2 votes"))
         #expect(why.causeSentence.contains("includes votes that their candidate has not counted"))

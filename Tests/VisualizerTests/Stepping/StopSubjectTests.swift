@@ -37,7 +37,8 @@ struct StopSubjectTests {
         #expect(new.state.explainedRow.map(new.state.headline(of:)) == "n2 sends AppendEntries")
         view.number = nil
         old.show(view)
-        #expect(old.state.explainedRow.map(old.state.headline(of:)) == "a client asks n2 to set x to 1")
+        #expect(
+            old.state.explainedRow.map(old.state.headline(of:)) == "a client asks n2 to set x to 1")
     }
 
     @Test("two pending writes have the same stops, and no step repeats another")

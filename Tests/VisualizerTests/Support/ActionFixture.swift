@@ -366,7 +366,8 @@ struct ActionFixture: Sendable {
             ActionFixture(holds: {
                 $0.input.clipboard == nil && $1.input.clipboard?.isEmpty == false
             })
-        case .halfPageUp: ActionFixture(before: keys("3"), holds: { $1.state.selectedNode == NodeID(1) })
+        case .halfPageUp:
+            ActionFixture(before: keys("3"), holds: { $1.state.selectedNode == NodeID(1) })
         case .halfPageDown:
             ActionFixture(before: keys("3"), holds: { $1.state.selectedNode == NodeID(5) })
         case .logStart:
@@ -378,7 +379,8 @@ struct ActionFixture: Sendable {
                 session: leader, holds: { $1.state.selectedNode == $1.world.leader },
                 disabled: Disabled(reason: "there is no leader"))
         case .back:
-            ActionFixture(before: keys("3"), holds: { $0.state.selectedNode != $1.state.selectedNode })
+            ActionFixture(
+                before: keys("3"), holds: { $0.state.selectedNode != $1.state.selectedNode })
         case .suspend: ActionFixture(holds: { $1.wantsSuspend && !$0.wantsSuspend })
         case .quit: ActionFixture(holds: { $1.hasQuit && !$0.hasQuit })
         default:

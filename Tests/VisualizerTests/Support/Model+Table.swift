@@ -54,7 +54,9 @@ extension Model {
 
     /// The table's heading row.
     var heading: String {
-        get throws { screen(of: self, glyphs: glyphs).text(in: try #require(state.layout?.table).row(0)) }
+        get throws {
+            screen(of: self, glyphs: glyphs).text(in: try #require(state.layout?.table).row(0))
+        }
     }
 }
 

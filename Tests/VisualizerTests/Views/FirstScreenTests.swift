@@ -38,7 +38,8 @@ struct FirstScreenTests {
         var (typed, clicked) = (try model(), try model())
         press("Y", on: &typed)
         clicked.click(RootView(clicked).target(at: try #require(point(of: "tour", in: clicked))))
-        #expect(typed.state.tourTitle == "No leader yet" && clicked.state.tourTitle == "No leader yet")
+        #expect(
+            typed.state.tourTitle == "No leader yet" && clicked.state.tourTitle == "No leader yet")
     }
 
     @Test("a lesson doesn't have it")

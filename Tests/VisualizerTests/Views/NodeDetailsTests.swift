@@ -3,8 +3,8 @@ import RaftSim
 import TerminalUI
 import Testing
 
-@testable import LinearUI
 @testable import Controls
+@testable import LinearUI
 @testable import Panes
 @testable import Scenes
 @testable import UIState
@@ -54,7 +54,8 @@ struct NodeDetailsTests {
         let layout = try #require(wide.state.layout)
         #expect(layout.slots.map(\.pane) == [.nodes, .time, .history])
         press("5", on: &wide)
-        #expect(wide.state.layout?.slots == layout.slots && !screen(of: wide).text.contains("Node n5"))
+        #expect(
+            wide.state.layout?.slots == layout.slots && !screen(of: wide).text.contains("Node n5"))
         press("\n", on: &wide)
         #expect(screen(of: wide).text.contains("missing entry 2 from n3's log"))
     }

@@ -230,7 +230,8 @@ package struct DecisionExplainer: Localizing {
                     ? say("why.prevLast", "index" => previous.index, "oursIndex" => ours.index)
                     : say(
                         "why.at",
-                        "index" => previous.index, "term" => previous.term, "oursTerm" => ours.term),
+                        "index" => previous.index, "term" => previous.term,
+                        "oursTerm" => ours.term),
                 hint == Position.noHint.index
                     ? say("why.logsDiffer", "node" => node)
                     : say("why.logsDifferWithHint", "hint" => hint))

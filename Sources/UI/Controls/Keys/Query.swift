@@ -20,7 +20,7 @@ package enum Query: String, CaseIterable, Sendable {
     package var usage: String { form.usage }
     package var example: String { form.example }
 
-    /// Whether all pasted lines belong to it, with their tabs, which show a spreadsheet's empty cells.
+    /// Whether all pasted lines belong to it, with the tabs that show a spreadsheet's empty cells.
     package var takesWholeText: Bool { self == .logs }
 
     private struct QueryForm {

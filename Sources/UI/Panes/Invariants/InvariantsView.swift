@@ -107,7 +107,8 @@ package struct InvariantFormatter: Localizing {
         let terms = world.states.compactMap { $0.term }.max() ?? 0
         return [
             say(
-                "screen.faultBudgetOfCrashes", "down" => down, "spare" => spare, "quorum" => quorum),
+                "screen.faultBudgetOfCrashes", "down" => down, "spare" => spare,
+                "quorum" => quorum),
             reach(in: world),
             say(
                 "screen.messagesSentDeliveredLost",

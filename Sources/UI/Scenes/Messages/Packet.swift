@@ -107,10 +107,7 @@ package struct Packet {
         let usualStyle: StyleRole = isOutbound ? .roleLeader : .textDim
         style = message.reject ? .messageReplyNo : usualStyle
         let ownName: String? = flight.fields?.name
-        let fullNames: [String] = ownName.map { [$0] } ?? Self.wireNames(of: flight.kind, l10n)
-        let isPlainReply: Bool =
-            ownName == nil && l10n.wording == .paper && Self.request(answeredBy: flight.kind) != nil
-        names = fullNames + (isPlainReply ? [l10n.say("wire.reply")] : [])
+        names = ownName.map { [$0] } ?? Self.wireNames(of: flight.kind, l10n)
         if flights.count > 1 { count = " \(glyphs.times)\(flights.count)" }
         if message.kind == .snapshot || flights.allSatisfy({ $0.completeMessage != nil }) {
             describe(flights, l10n, glyphs)
@@ -119,7 +116,8 @@ package struct Packet {
             style = isYes ? .messageReplyOK : .messageReplyNo
         }
         // Apart from its message, a bare "reply" would not say what it answers.
-        if callNames.isEmpty { callNames = fullNames }
+        if callNames.isEmpty { callNames = names }
+        if ownName == nil { names += Self.bareNames(of: flight.kind, l10n) }
         if nicknames.isEmpty { nicknames = Self.nicknames(of: flight, l10n) }
         if meaning == .newerTerm {
             // A reply from a later term refuses its request, whatever else it says.
@@ -153,7 +151,8 @@ package struct Packet {
         state = .lost
         style = .messageLost
         let word: String = l10n.say("network.lost")
-        names = Self.wireNames(of: lost.cargoKind, l10n).map { "\($0) \(word)" } + [word]
+        let usual: [String] = Self.wireNames(of: kind, l10n) + Self.bareNames(of: kind, l10n)
+        names = usual.map { "\($0) \(word)" } + [word]
     }
 
     private mutating func describe(_ flights: [Flight], _ l10n: Localizer, _ glyphs: Glyphs) {
@@ -262,6 +261,11 @@ package struct Packet {
         }
         if case .message(.heartbeat) = kind { return l10n.forms("wire.heartbeat") }
         return [MessageFormatter(l10n).shortName(kind)]
+    }
+
+    /// The shortest name of a reply, which leaves out what it answers.
+    private static func bareNames(of kind: CargoKind, _ l10n: Localizer) -> [String] {
+        l10n.wording == .paper && request(answeredBy: kind) != nil ? [l10n.say("wire.reply")] : []
     }
 
     private static func request(answeredBy kind: CargoKind) -> MessageKind? {

@@ -1,7 +1,6 @@
 import Localization
 import Narrators
 import NodeRing
-import NodeTable
 import PictureParts
 import RaftSim
 import Scenes

@@ -66,10 +66,7 @@ extension Model {
         case .moveEarlier: if let entry = state.selectedEntry { move(entry, .earlier) }
         case .moveLater: if let entry = state.selectedEntry { move(entry, .later) }
 
-        case .propose:
-            if let node = state.proposalTarget {
-                open(Prompt(.propose(node), suggestion: state.nextProposal))
-            }
+        case .propose: if let node = state.proposalTarget { askForProposal(at: node) }
         case .proposeTen: if let node = state.proposalTarget { proposeTen(at: node) }
         case .partition: open(Prompt(.partition([])))
         case .members: askForMembershipChange()
@@ -120,6 +117,10 @@ extension Model {
         case .previousStop: goToPreviousStop()
         case .resetScene: returnToStop()
         }
+    }
+
+    private mutating func askForProposal(at node: NodeID) {
+        open(Prompt(.propose(node), suggestion: state.nextProposal))
     }
 
     private mutating func perform(_ intent: KeyIntent) {

@@ -3,8 +3,8 @@ import TerminalUI
 import TestSupport
 import Testing
 
-@testable import LinearUI
 @testable import Controls
+@testable import LinearUI
 @testable import Narrators
 @testable import Panes
 @testable import UIState
@@ -248,7 +248,8 @@ struct ElectionExplanationTests {
             HeadlineClaim(
                 of: model.world, try SimulatorAccess(to: model.world), model.history.events))
         #expect(!headline.more.contains("voted no") && !whyNoLeader(model).contains("denied"))
-        let why = WhyViewModel(try #require(model.state.story.lastRow(at: .messages)), in: model.state)
+        let why = WhyViewModel(
+            try #require(model.state.story.lastRow(at: .messages)), in: model.state)
         #expect(why.sentence.contains("for a term before"))
         #expect(why.steps.contains { $0.outcome.contains("as a denial") } == (rules == "tinykv"))
     }

@@ -94,7 +94,8 @@ struct WhyPageTests {
             model.select(row: row)
             model.selection.focus = .why
             model.followCause()
-            pages.append(WhyViewModel(try #require(model.state.explainedRowNumber), in: model.state))
+            pages.append(
+                WhyViewModel(try #require(model.state.explainedRowNumber), in: model.state))
         }
         #expect(pages.contains { $0.sentence == "n1 appends entry 6 from term 6" })
         let beats = pages.filter { $0.sentence.contains("MsgHeartbeat") }
