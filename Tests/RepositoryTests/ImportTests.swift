@@ -109,7 +109,8 @@ struct ImportTests {
     @Test("a file that fills a placeholder sees the function for nodes")
     func placeholders() throws {
         let wrong = try SourceTree.shared.sources.filter { file in
-            !["Localization", "Narrators"].contains(file.module)
+            // The browser engine is compiled as one module.
+            !["Localization", "Narrators", "PageEngine"].contains(file.module)
                 && !file.lines(containing: "\" => ").isEmpty
                 && !ImportTests.modules(importedBy: file).contains("Narrators")
         }
