@@ -42,6 +42,8 @@ const struct EmbeddedFile embedded_page[] = {
 #include "File.h"
 #define PATH "../../Export/Page/basics.js"
 #include "File.h"
+#define PATH "../../Export/Page/Screen/buttons.js"
+#include "File.h"
 #define PATH "../../Export/Page/Screen/canvas.js"
 #include "File.h"
 #define PATH "../../Export/Page/Screen/clipboard.js"

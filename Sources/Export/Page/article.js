@@ -16,7 +16,8 @@ const article = {
   isScrolledByHand: false,
 };
 const isEmbedded = () => root.classList.contains('embed');
-const isNarrow = () => window.innerWidth < 820;
+// The style has the same conditions for its two columns.
+const twoColumns = window.matchMedia('(min-width: 820px), (min-width: 560px) and (max-height: 450px)');
 const stopOf = (place) => Number(moments[place].dataset.stop);
 const sceneNumberOf = (place) => Number(moments[place].dataset.scene);
 
@@ -209,7 +210,7 @@ function wake() {
 // moves down as fast as the text scrolls up, so that no sentence is skipped.
 function lowestLine() {
   // A phone has room for little more than one caption below the picture.
-  return isNarrow() ? $('stage').offsetHeight + 44 : window.innerHeight * 0.3;
+  return twoColumns.matches ? window.innerHeight * 0.3 : $('stage').offsetHeight + 44;
 }
 const topOf = (moment) => moment.getBoundingClientRect().top + window.scrollY;
 const readingLine = () => Math.min(lowestLine(), topOf(moments[0]) + window.scrollY + 1);
@@ -226,10 +227,17 @@ function followScrolling() {
 function onKey(event) {
   if (takeOver?.screen.isShown) return;
   if (!isArticle() || event.ctrlKey || event.altKey || event.metaKey) return;
-  const change = { ArrowRight: 1, ArrowLeft: -1 }[event.key];
+  // In an article, a clicker's keys scroll the text.
+  const byClicker = isEmbedded() ? { PageDown: 1, PageUp: -1 }[event.key] : undefined;
+  const change = byClicker ?? { ArrowRight: 1, ArrowLeft: -1 }[event.key];
   if (!change) return;
   event.preventDefault();
-  turn(change);
+  const isAtEnd = () => $(change > 0 ? 'later' : 'earlier').disabled;
+  const wasAtEnd = isAtEnd();
+  if (!wasAtEnd) turn(change);
+  // Hand the keys back to the slides. After the last sentence, a clicker's next press turns the slide.
+  const isDone = wasAtEnd || (byClicker === 1 && isAtEnd());
+  if (isEmbedded() && isDone) window.parent.focus();
 }
 
 // MARK: Article or player

@@ -15,6 +15,7 @@ final class PageEngine {
         case "language": settings.use(language: word(1))
         case "theme": settings.themeName = word(1)
         case "motion": settings.hasMotion = word(1) != "reduced"
+        case "buttons": settings.hasButtons = true
         case "background":
             settings.background = word(1) == "light" ? .light : .dark
             terminal.keys.append(.background(settings.background))
@@ -38,6 +39,10 @@ final class PageEngine {
             if word(0) == "line" { session?.answer(word(1), after: word(2)) }
             if word(0) == "save" { session?.save() }
             session?.writeState(to: &json)
+        case "point":
+            let point = Point(x: number(1), y: number(2))
+            json.field(
+                "isClickable", session.map { RootView($0.model).isClickable(point) } ?? false)
         case "shape":
             if let scalar = Unicode.Scalar(number(1)) { writeShape(of: scalar, to: &json) }
         case "copy": writeCopy(of: word(1), to: &json)

@@ -50,6 +50,10 @@ struct PageOpening {
         let isLarge: Bool =
             size.width >= Self.largeWindow.width && size.height >= Self.largeWindow.height
         model.state.preferPicture(option: nil, setting: isLarge && kind == .new ? .ring : nil)
+        // A newcomer sees an election without reading anything.
+        if kind == .new, model.preferences.host.hasButtons, model.preferences.hasMotion {
+            model.update(.playOrPause)
+        }
         guard !moment.isEmpty, moment != "end" else { return model }
         model.state.clearNotice()
         guard let target = SessionMoment(moment), model.restore(target, within: limits) else {

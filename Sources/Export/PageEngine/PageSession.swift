@@ -96,6 +96,7 @@ final class PageSession {
         lines = []
         if !unread.isEmpty { json.field("unread", unread) }
         unread = ""
+        if screen != nil { HostButtons(model.state, modes: model.modes).write(to: &json) }
         json.object("clusters") { json in
             for (index, text) in terminal.clusters { json.field("\(index)", text) }
         }

@@ -3,6 +3,8 @@ struct PageSettings {
     var catalog = MessageCatalog.english
     var background = Theme.Kind.dark
     var hasMotion = true
+    /// False only in tests, which compare the frames with those of a terminal.
+    var hasButtons = false
     /// Nil follows the background.
     var themeName: String?
 
@@ -42,6 +44,7 @@ struct PageSettings {
         let chosen: String? = Self.themes.first { $0.name == themeName }?.name
         model.state.setCatalog(model.world.isObserved ? catalog.outsideOfScreen : catalog)
         model.preferences.host = .webPage
+        model.preferences.host.hasButtons = hasButtons
         model.preferences.themes = ThemeChoices(Self.themes, chosen: chosen ?? usual)
         model.preferences.followsBackground = chosen == nil
         model.preferences.hasMotion = hasMotion

@@ -53,6 +53,13 @@ final class PageTerminal: Terminal {
             numbers.append(look.modifiers | UInt32(cell.width) << 8)
         }
         let index: Int = cursor.map { $0.y * buffer.size.width + $0.x } ?? -1
+        for area in buffer.coveringAreas {
+            for y in area.y..<area.maxY {
+                for x in area.x..<area.maxX {
+                    numbers[4 * (y * buffer.size.width + x) + 3] &= ~Self.isClear
+                }
+            }
+        }
         for cell in replaced { numbers[4 * cell + 3] |= Self.isClear | Self.isReplaced }
         let elements: [String] = outlines.map {
             $0.element(paint: Self.hex(self.look(of: $0.ink).foreground))

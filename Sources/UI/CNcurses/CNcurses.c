@@ -87,7 +87,8 @@ static void set_modes(void) {
 void cc_use_mouse(int is_on) {
     uses_mouse = is_on;
     // Columns beyond 223 can be reported only in mode 1006, whatever the entry says.
-    cc_write(is_on ? "\033[?1000h\033[?1006h" : "\033[?1006l\033[?1000l");
+    // Mode 1002 adds dragging. A terminal that lacks it stays in mode 1000.
+    cc_write(is_on ? "\033[?1000h\033[?1002h\033[?1006h" : "\033[?1006l\033[?1002l\033[?1000l");
 }
 
 // Reads keys from the terminal even if standard input is redirected or closed.

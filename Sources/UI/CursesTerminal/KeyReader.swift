@@ -5,6 +5,7 @@ import TerminalUI
 /// Reads the terminal's bytes and decodes them into keys, with timeouts for unfinished sequences.
 struct KeyReader {
     private var decoder: KeyDecoder
+    private var doubleClicks = DoubleClickFinder()
     /// Milliseconds to wait after an escape byte before it counts as the Escape key.
     private let escapePause: Int
     /// When the last bytes arrived, in milliseconds.
@@ -54,7 +55,7 @@ struct KeyReader {
     mutating func next(timeout milliseconds: Int?) -> Outcome {
         let deadline = milliseconds.map { KeyReader.now + $0 }
         while true {
-            if let key = decoder.next() { return .key(key) }
+            if let key = decoder.next() { return .key(doubleClicks.key(for: key, at: lastBytes)) }
             if repliesDue != nil, let replies = decoder.replies, replies.isComplete {
                 repliesDue = nil
                 return .replied(replies)

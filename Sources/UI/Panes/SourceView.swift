@@ -46,7 +46,18 @@ package struct SourceView: StateLocalizing {
         let first = max(0, min(selected - room * 2 / 3, listing.rows.count - room))
         buffer.write(
             listing.rows.dropFirst(first).prefix(room).map { line($0, rect.width) }, in: rect)
+        for index in listing.rows.indices.dropFirst(first).prefix(room) {
+            buffer.offer(click(from: selected, to: index, in: listing), in: rect.row(index - first))
+        }
         buffer.write(details, in: rect.dropFirst(rows: room))
+    }
+
+    /// Moves the cursor line by line, as its keys do. It skips headings.
+    private func click(from selected: Int, to index: Int, in listing: SourceListing) -> Click? {
+        let way: Range<Int> = index < selected ? index..<selected : selected + 1..<index + 1
+        let moves: Int = listing.rows[way].count { $0.heading == nil }
+        let binding: KeyBinding? = l10n.keyMap.bindings(to: index < selected ? .up : .down).first
+        return binding.map { .keys(Array(repeatElement($0.keys, count: moves).joined())) }
     }
 
     private func line(_ row: SourceListing.Row, _ width: Int) -> StyledLine {

@@ -72,6 +72,19 @@ package struct OpenModes: Sendable {
     package var keepsLogsInView = false
     /// The number of the message whose page is open.
     package var inspectedMessage: Int?
+    /// The end of the timeline while it is dragged, so that its scale stays under the pointer.
+    package var draggedEnd: TimelineEnd?
 
     package init() {}
+}
+
+/// The last position that the timeline shows, and its move.
+package struct TimelineEnd: Equatable, Sendable {
+    package let position: Microseconds
+    package let move: Int
+
+    package init(position: Microseconds, move: Int) {
+        self.position = position
+        self.move = move
+    }
 }

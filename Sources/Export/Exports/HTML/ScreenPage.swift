@@ -76,7 +76,8 @@ package enum ScreenPage {
     static var script: String {
         [
             "parts.js", "program.js", "glyphs.js", "canvas.js", "keyboard.js", "pointer.js",
-            "storage.js", "sessions.js", "sharing.js", "terminal.js", "linear.js", "screen.js",
+            "buttons.js", "storage.js", "sessions.js", "sharing.js", "terminal.js", "linear.js",
+            "screen.js",
             "toolbar.js", "clipboard.js", "entry.js",
         ].map { HTMLPage.file("Screen/\($0)") }.joined(separator: "\n")
     }

@@ -30,6 +30,8 @@ package struct Site {
     package var repository: String?
     /// The languages that the playground switches to if a reader's browser prefers one.
     package var playgroundAlternatives: [MessageCatalog] = []
+    /// The lessons that the playground has.
+    package var lessonNames: [String] = []
     /// The pages that are written now.
     private let pages: [Page]
     /// What the index lists: those pages, and the ones that stay from an earlier export.
@@ -116,14 +118,20 @@ package struct Site {
         let html: String = HTMLPage.html(
             page.script, span: page.script.whole, name: page.name, dark: dark, light: light,
             chosen: theme, live: live, navigation: navigation(from: number))
-        // A takeaway may end by naming the page to go on with.
-        guard let takeaway = page.script.takeaway, let stop = takeaway.last,
-            let word = takeaway.dropLast().split(separator: " ").last,
-            word.contains("-"), let other = entries.first(where: { $0.fileName == word + ".html" })
-        else { return html }
-        return html.replacing(
-            " \(word)\(stop)</p>",
-            with: " <a href=\"\(other.fileName)\">\(word)</a>\(stop)</p>")
+        return LessonLinks(addresses: addresses(recommendedBy: number)).added(to: html)
+    }
+
+    /// The other pages, by name. A built-in lesson may also recommend one that the site lacks.
+    private func addresses(recommendedBy number: Int) -> [String: String] {
+        var addresses: [String: String] = [:]
+        if offersPlayground, pages[number].lesson != nil {
+            for name in lessonNames { addresses[name] = Site.address(ofLesson: name) }
+        }
+        for entry in entries {
+            let name = String(entry.fileName.dropLast(".html".count))
+            addresses[name] = entry.fileName == fileNames[number] ? nil : entry.fileName
+        }
+        return addresses
     }
 
     private func navigation(from number: Int) -> String {
@@ -170,9 +178,11 @@ package struct Site {
         var html = SVGWriter()
         html.element("p", words: description)
         html.element("nav") { html in
-            if hasPlayground || former.hasPlayground {
+            if offersPlayground {
                 let label: String = catalog.say("site.openPlayground")
                 html.element("a", ["href": Site.playgroundName], words: label)
+                let tour: String = Site.address(ofLesson: "tour")
+                html.element("a", ["id": "tour", "href": tour], words: catalog.say("site.tour"))
             }
             if let first = entries.first {
                 let label: String = catalog.say("site.start", "title" => first.title)
@@ -180,7 +190,28 @@ package struct Site {
             }
             addRepositoryLink(to: &html, in: catalog)
         }
+        if offersPlayground { addBoxForLogs(to: &html) }
         return html.text
+    }
+
+    private var offersPlayground: Bool { hasPlayground || former.hasPlayground }
+
+    private static func address(ofLesson name: String) -> String {
+        "\(playgroundName)#lesson=\(name)"
+    }
+
+    private func addBoxForLogs(to html: inout SVGWriter) {
+        let field: SVGWriter.Attributes = [
+            "id": "exam-logs", "rows": "3", "placeholder": "1 1 4\n1 1\n1 2 2",
+            "spellcheck": "false",
+        ]
+        html.element("div", ["id": "exam"]) { html in
+            html.element("label", ["for": "exam-logs"], words: catalog.say("site.examLogs"))
+            html.element("div") { html in
+                html.element("textarea", field, words: "")
+                html.element("button", words: catalog.say("site.openLogs"))
+            }
+        }
     }
 
     /// The middle of the first lesson that is written now, where most is going on, as JSON.

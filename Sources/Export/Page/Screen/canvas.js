@@ -15,8 +15,11 @@
 const CELL_FLAGS = { bold: 1, dim: 2, underlined: 4, italic: 16, clear: 64, replaced: 128, widthShift: 8 };
 const CELL_FONT = 'ui-monospace, Menlo, Consolas, "DejaVu Sans Mono", "Liberation Mono", monospace';
 // In CSS pixels. Cells shrink below their usual width only to fit `LEAST_GRID`.
-const CELL_WIDTHS = { usual: 9, least: 4 };
+// With a mouse, a small window is mostly one that is zoomed in, so its letters must stay large.
+const CELL_WIDTHS = { usual: 9, leastWithMouse: 7.5, least: 4 };
 const LEAST_GRID = { columns: 60, rows: 24 };
+// The program can't show a cluster in less. Such a screen scrolls in a window that is too small for it.
+const SMALLEST_GRID = { columns: 60, rows: 20 };
 // Bounds the cost of a frame in a window that is zoomed far out.
 const LARGEST_GRID = { columns: 400, rows: 150 };
 // As shares of a cell's width and of its height.
@@ -50,6 +53,9 @@ class ScreenCanvas {
     /** @type {ScreenOutput[]} What waits for the end of a pause. */
     this.delayed = [];
     this.pauseTimer = 0;
+    this.isTooLarge = false;
+    // A reset of the graphics driver erases the canvas.
+    canvas.addEventListener('contextrestored', () => this.repaint());
   }
 
   /** @param {Program} program */
@@ -69,10 +75,14 @@ class ScreenCanvas {
     const ratio = window.devicePixelRatio;
     const slenderness = SHAPE_CELL.height / SHAPE_CELL.width;
     const fitting = Math.min(room.width / LEAST_GRID.columns, room.height / LEAST_GRID.rows / slenderness);
-    const width = Math.max(CELL_WIDTHS.least, Math.floor(Math.min(CELL_WIDTHS.usual, fitting) * ratio));
+    const least = hasTouchScreen() ? CELL_WIDTHS.least : CELL_WIDTHS.leastWithMouse * ratio;
+    const width = Math.floor(Math.max(least, Math.min(CELL_WIDTHS.usual, fitting) * ratio));
     const height = Math.floor(width * slenderness);
-    const columns = Math.min(LARGEST_GRID.columns, Math.floor(room.width * ratio / width));
-    const rows = Math.min(LARGEST_GRID.rows, Math.floor(room.height * ratio / height));
+    const fits = { columns: Math.floor(room.width * ratio / width), rows: Math.floor(room.height * ratio / height) };
+    const columns = Math.max(SMALLEST_GRID.columns, Math.min(LARGEST_GRID.columns, fits.columns));
+    const rows = Math.max(SMALLEST_GRID.rows, Math.min(LARGEST_GRID.rows, fits.rows));
+    this.isTooLarge = columns > fits.columns || rows > fits.rows;
+    $('terminal').classList.toggle('too-large', this.isTooLarge);
     for (const { style } of [this.canvas, this.outlines]) {
       style.width = `${columns * width / ratio}px`;
       style.height = `${rows * height / ratio}px`;
@@ -85,9 +95,11 @@ class ScreenCanvas {
     this.canvas.height = rows * height;
     this.painters.clear();
     // Resizing has erased the canvas, and the next frame may be a long command away.
-    if (this.shown) this.paint(this.shown, null);
+    this.repaint();
     return { columns, rows };
   }
+
+  repaint() { if (this.shown) this.paint(this.shown, null); }
 
   /** The column and row of a point. @param {MouseEvent} event */
   cellAt({ clientX, clientY }) {
@@ -95,6 +107,13 @@ class ScreenCanvas {
     const ratio = window.devicePixelRatio;
     return [(clientX - left) * ratio / this.cell.width, (clientY - top) * ratio / this.cell.height]
       .map(Math.floor);
+  }
+
+  /** In the window, in CSS pixels. @type {(column: number, row: number) => {x: number, y: number}} */
+  centerOf(column, row) {
+    const { left, top } = this.canvas.getBoundingClientRect();
+    const ratio = window.devicePixelRatio;
+    return { x: left + (column + 0.5) * this.cell.width / ratio, y: top + (row + 0.5) * this.cell.height / ratio };
   }
 
   /** Where typed text appears, in CSS pixels. */

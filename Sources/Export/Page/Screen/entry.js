@@ -39,6 +39,18 @@ function linkedRun() {
   return part?.slice('run='.length).split(/[^\w-]/, 1)[0].replace(/(?<![-_])[-_]+$/, '');
 }
 
+/**
+ * What the playground's address asks for besides a run: a built-in lesson, or a cluster with given logs.
+ * @returns {Opening | undefined}
+ */
+function openingOfAddress() {
+  const asked = new URLSearchParams(window.location.hash.slice(1));
+  const [lesson, logs] = [asked.get('lesson'), asked.get('logs')];
+  if (lesson) return { kind: 'lesson', text: lesson, origin: {} };
+  if (logs) return { ...openingOfNewCluster(), command: `logs ${logs.replace(/\r\n?/g, '\n')}` };
+  return undefined;
+}
+
 /** The fragment of the address without what concerns the screen. */
 const articleParts = () => addressParts().filter((part) => part !== 'screen' && !part.startsWith('run='));
 
@@ -65,10 +77,12 @@ class ScreenEntry {
   /**
    * Opens the run that the address carries. Returns whether that has worked.
    * @param {string} fragment What the address becomes, so that a reload continues the reader's work.
+   * @param {Opening} [otherwise] What to open if it carries none.
    */
-  async followLink(fragment) {
+  async followLink(fragment, otherwise) {
     const packed = linkedRun();
-    const hasOpened = packed !== undefined && await this.screen.open(openingOfLink(packed));
+    const opening = packed === undefined ? otherwise : openingOfLink(packed);
+    const hasOpened = opening !== undefined && await this.screen.open(opening);
     const tabRemembersIt = sessionOfTab()?.key === this.screen.session?.key;
     if (hasOpened && tabRemembersIt) setAddress(fragment);
     return hasOpened;
@@ -81,12 +95,12 @@ class Playground {
     this.entry = new ScreenEntry(() => this.screen.reopen(say('cannotQuit')));
     /** @type {LiveScreen} */
     this.screen = this.entry.screen;
-    window.addEventListener('hashchange', () => this.entry.followLink(''));
+    window.addEventListener('hashchange', () => this.entry.followLink('', openingOfAddress()));
     this.open();
   }
 
   async open() {
-    const isServed = await this.entry.followLink('') || this.screen.attempt;
+    const isServed = await this.entry.followLink('', openingOfAddress()) || this.screen.attempt;
     if (isServed) return;
     const refusal = $('notice').textContent;
     const interrupted = sessionOfTab();

@@ -1,5 +1,5 @@
-// Turns typing into requests: keys, input methods, and the buttons that a phone has for keys.
-// Text arrives in an invisible field at the cursor, since only a field has an input method.
+// Turns typing into requests. Text arrives in an invisible field at the cursor, since only a field has
+// an input method. The field has the focus only in a prompt: elsewhere, an input method would take the keys.
 
 /** @type {Record<string, string>} */
 const KEY_NAMES = {
@@ -14,6 +14,13 @@ const CONTROL_LETTERS = /^[abdefhkpuz]$/;
 const ALT_LETTERS = /^[bdf]$/;
 // The code of a key that an input method has taken.
 const COMPOSING_KEY_CODE = 229;
+// Text may follow these keys before the program has replied that it has opened a prompt.
+const PROMPT_KEYS = [':', '/', '?'];
+// The field always holds this, because some Android keyboards send nothing to delete from an empty one.
+const FILLER = '\u200b';
+
+/** Safari reports the key that ends a composition after that end. @param {KeyboardEvent} event */
+const isForInputMethod = (event) => event.isComposing || event.keyCode === COMPOSING_KEY_CODE;
 
 const hasTouchScreen = () => window.matchMedia('(pointer: coarse)').matches;
 
@@ -27,8 +34,9 @@ function nameOfKey({ key, ctrlKey, altKey, metaKey, shiftKey }) {
   const isShortcut = ctrlKey !== altKey;
   if (isShortcut && key in WORD_KEYS) return WORD_KEYS[key];
   if (isShortcut && ctrlKey) return CONTROL_LETTERS.test(key) ? `ctrl-${key}` : undefined;
-  // What a Mac types with the option key arrives in the field.
-  if (isShortcut) return ALT_LETTERS.test(key) ? `alt-${key}` : undefined;
+  if (isShortcut && ALT_LETTERS.test(key)) return `alt-${key}`;
+  // Many Mac layouts type signs such as | and [ with the option key.
+  if (isShortcut) return /^[^\w\s]$/.test(key) ? key : undefined;
   if (shiftKey && key === 'Tab') return 'shift-tab';
   if (shiftKey && key === 'Insert') return undefined;
   return KEY_NAMES[key] ?? ([...key].length === 1 ? key : undefined);
@@ -39,26 +47,30 @@ class ScreenKeyboard {
   constructor(send) {
     this.send = send;
     this.field = /** @type {HTMLInputElement} */ ($('typing'));
+    this.field.value = FILLER;
     this.isTyping = false;
-    $('terminal').addEventListener('keydown', (event) => this.onKey(event));
+    /** Whether the reader has asked for the keyboard of a touch screen, which covers half of it. */
+    this.wantsKeyboard = false;
+    document.addEventListener('keydown', (event) => this.onKey(event));
     this.field.addEventListener('input', (event) => {
-      if (!(/** @type {InputEvent} */ (event).isComposing)) this.sendText();
+      const { isComposing } = /** @type {InputEvent} */ (event);
+      this.field.classList.toggle('composing', isComposing);
+      if (!isComposing) this.sendText();
     });
     this.field.addEventListener('compositionend', () => this.sendText());
-    // A button must not take the focus, which would close a phone's keyboard.
-    $('keys').addEventListener('mousedown', (event) => event.preventDefault());
-    for (const button of $('keys').querySelectorAll('button')) {
-      if (button.value) button.addEventListener('click', () => this.press(button));
-    }
-    $('to-keyboard').addEventListener('click', () => (this.hasKeyboard ? $('terminal') : this.field).focus());
+    $('to-keyboard').addEventListener('click', () => this.showKeyboard(!this.wantsKeyboard));
   }
 
-  get hasKeyboard() { return document.activeElement === this.field; }
-
-  /** On a touch screen, the field has the focus only while its keyboard is wanted. */
   focus() {
-    const wantsField = this.isTyping || !hasTouchScreen();
+    const wantsField = this.wantsKeyboard || (this.isTyping && !hasTouchScreen());
     (wantsField ? this.field : $('terminal')).focus({ preventScroll: !this.isTyping });
+  }
+
+  /** An iPhone obeys only during a tap. @param {boolean} isWanted */
+  showKeyboard(isWanted) {
+    this.wantsKeyboard = isWanted;
+    $('to-keyboard').setAttribute('aria-pressed', `${isWanted}`);
+    this.focus();
   }
 
   /**
@@ -68,30 +80,44 @@ class ScreenKeyboard {
   follow(isTyping, { left, top }) {
     // A phone scrolls to the field, and an input method puts its choices there.
     if (isTyping) Object.assign(this.field.style, { left: `${left}px`, top: `${top}px` });
-    if (isTyping === this.isTyping) return;
+    const hasEnded = this.isTyping && !isTyping;
+    const hasBegun = !this.isTyping && isTyping;
     this.isTyping = isTyping;
-    if ($('terminal').contains(document.activeElement)) this.focus();
+    $('screen').classList.toggle('typing', isTyping);
+    if (!this.takesKeysAt(document.activeElement)) return;
+    const hasFieldInVain = document.activeElement === this.field && !isTyping;
+    if (hasEnded) this.showKeyboard(false);
+    else if (hasBegun || hasFieldInVain) this.focus();
+  }
+
+  /** A click never gives a button the focus, so one that has it was reached by `f2`. @param {Element | null} focused */
+  takesKeysAt(focused) {
+    const isOnScreen = !$('screen').hidden && !$('screen').classList.contains('linear') && !menuDialog.open;
+    return isOnScreen && !focused?.closest('#screen :is(button, a)');
   }
 
   /** @param {KeyboardEvent} event */
   onKey(event) {
     const name = nameOfKey(event);
-    if (!name || event.isComposing || event.keyCode === COMPOSING_KEY_CODE) return;
+    if (!name || isForInputMethod(event) || !this.takesKeysAt(document.activeElement)) return;
     event.preventDefault();
+    if (PROMPT_KEYS.includes(name) && !hasTouchScreen()) this.field.focus({ preventScroll: true });
     this.send('key', name);
   }
 
   sendText() {
-    if (this.field.value) this.send('text', this.field.value);
-    this.field.value = '';
+    const { value } = this.field;
+    const text = value.replace(FILLER, '');
+    if (!value) this.send('key', 'backspace');
+    if (text) this.send('text', text);
+    this.field.value = FILLER;
+    this.field.classList.remove('composing');
   }
 
-  /** @param {HTMLButtonElement} button */
-  press(button) {
+  /** @param {ProgramButton} button */
+  press({ keys, action }) {
     this.sendText();
-    // An iPhone shows its keyboard only during the tap, which is before the program has replied.
-    if ('opensPrompt' in button.dataset) this.field.focus();
-    else if (!this.hasKeyboard) this.focus();
-    this.send('key', button.value);
+    if (action === 'command' && hasTouchScreen()) this.showKeyboard(true);
+    for (const key of keys) this.send('key', key);
   }
 }

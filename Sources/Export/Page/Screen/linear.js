@@ -16,7 +16,7 @@ class LinearView {
     this.beforePaste = '';
     this.field.addEventListener('input', () => this.fit());
     this.field.addEventListener('keydown', (event) => {
-      if (event.isComposing) return;
+      if (isForInputMethod(event)) return;
       if (event.key === 'Escape') onEscape();
       if (event.key !== 'Enter') return;
       event.preventDefault();

@@ -16,6 +16,8 @@
  * @property {string[]} [lines]
  * @property {string} [unread] The pasted lines that linear mode has not run, because the first has failed.
  * @property {Frame['clusters']} [clusters] Those of the last frame.
+ * @property {ProgramButton[]} [buttons]
+ * @property {ProgramMenu} [menu]
  * @property {boolean} [hasWork]
  * @property {boolean} [hasGoals]
  * @property {boolean} [isSolved]

@@ -10,6 +10,13 @@ function showNotice(text = '') {
   if ($('notice').textContent !== text) $('notice').textContent = text;
 }
 
+/** @param {unknown} error Why something has not opened. */
+function reasonFor(error) {
+  // Without these, even a good link looks damaged.
+  const isTooOld = !('DecompressionStream' in window && 'WebAssembly' in window);
+  return error instanceof Refusal && !isTooOld ? error.message : say('noEngine');
+}
+
 class LiveScreen {
   /** @param {() => void} onQuit */
   constructor(onQuit) {
@@ -24,12 +31,18 @@ class LiveScreen {
     this.hasStoppedSinceInput = false;
     this.display = new ScreenCanvas(/** @type {HTMLCanvasElement} */ ($('cells')));
     this.keyboard = new ScreenKeyboard((...request) => this.input(request));
-    this.pointer = new ScreenPointer(this.display, (...request) => this.input(request));
+    this.pointer = new ScreenPointer(
+      this.display, (...request) => this.input(request), (cell) => this.loop?.isClickable(cell));
+    this.buttons = new ScreenButtons(this.display, (button) => this.keyboard.press(button));
     this.linear = new LinearView((...line) => this.answer(...line), () => this.input(['key', 'esc']));
     this.clipboard = new ScreenClipboard((text) => this.paste(text));
-    // A click must not take the focus from the field.
-    $('terminal').addEventListener('mousedown', (event) => event.preventDefault());
-    $('terminal').addEventListener('click', () => this.focus());
+    // A click must not take the focus: keys would go astray, and a phone's keyboard would close.
+    for (const id of ['toolbar', 'terminal', 'controls-row', 'short-menu']) {
+      $(id).addEventListener('mousedown', (event) => {
+        event.preventDefault();
+        this.focus();
+      });
+    }
     new ResizeObserver(() => this.adapt()).observe($('terminal'));
     window.matchMedia('(prefers-color-scheme: dark)').addEventListener('change', () => this.adapt());
     this.followPixelRatio();
@@ -57,7 +70,7 @@ class LiveScreen {
       await this.start(await opening, attempt);
       return this.attempt === attempt;
     } catch (error) {
-      if (this.attempt === attempt) showNotice(error instanceof Refusal ? error.message : say('noEngine'));
+      if (this.attempt === attempt) showNotice(reasonFor(error));
       return false;
     } finally {
       if (this.attempt === attempt) this.cancelOpening();
@@ -74,7 +87,7 @@ class LiveScreen {
   }
 
   /** @type {(opening: Opening, attempt: {program?: Program}) => Promise<void>} */
-  async start({ kind, text, moment = '', lesson = '', digest, origin }, attempt) {
+  async start({ kind, text, moment = '', lesson = '', digest, command, origin }, attempt) {
     const engine = await this.loadEngine();
     if (this.attempt !== attempt) return;
     const program = attempt.program = new Program(engine);
@@ -86,12 +99,13 @@ class LiveScreen {
     const isForeign = kind === 'script' && !digest;
     const watchdog = isForeign ? setTimeout(() => program.stop(), LONGEST_OPENING) : undefined;
     const surroundings = this.surroundings();
-    const state = await program.stateAfter([...surroundings, ['open', view, kind, text, moment, lesson]]);
+    const state = await program.stateAfter([['buttons'], ...surroundings, ['open', view, kind, text, moment, lesson]]);
     clearTimeout(watchdog);
-    const mayBeTheMoment = state?.problem && kind === 'saved' && moment !== 'end';
-    if (mayBeTheMoment) {
+    // A saved moment may be damaged, and a lesson that a link only names may have changed since.
+    const otherMoment = { saved: 'end', lesson: digest ? moment : '', new: moment, script: moment }[kind];
+    if (state?.problem && otherMoment !== moment) {
       program.stop();
-      await this.start({ kind, text, moment: 'end', lesson, origin }, attempt);
+      await this.start({ kind, text, moment: otherMoment, lesson, origin }, attempt);
       return;
     }
     if (!state || state.problem) throw new Refusal(say('cannotOpen', { problem: state?.problem ?? say('beyondLimits') }));
@@ -101,6 +115,17 @@ class LiveScreen {
     outputs.forEach(program.onOutput);
     // The window may have changed while the program was opening.
     if (`${this.surroundings()}` !== `${surroundings}`) this.adapt();
+    if (command) this.enter(command);
+  }
+
+  /** @param {string} command */
+  enter(command) {
+    if (this.linear.isChosen) {
+      this.answer(command, '');
+      return;
+    }
+    this.loop?.send(['paste', command]);
+    this.loop?.send(['key', 'enter']);
   }
 
   /** @type {(program: Program, state: ProgramState, origin: Partial<SavedSession>) => void} */
@@ -177,12 +202,13 @@ class LiveScreen {
   }
 
   /** @param {ProgramState} state */
-  show({ isTyping = false, isPlaying, isSolved = false, copied, lines = [], unread, clusters, hasQuit }) {
+  show({ isTyping = false, isSolved = false, buttons = [], menu, copied, lines = [], unread, clusters, hasQuit }) {
     this.display.addClusters(clusters);
-    this.keyboard.follow(isTyping, this.display.cursorPlace);
+    // Input that is still waiting may open a prompt.
+    if (!this.loop?.queued.length) this.keyboard.follow(isTyping, this.display.cursorPlace);
+    this.buttons.show(buttons, menu);
     this.linear.append(lines);
     if (unread) this.linear.offer(unread);
-    $('screen').classList.toggle('playing', Boolean(isPlaying));
     $('screen').classList.toggle('solved', isSolved);
     if (copied) copyText(Promise.resolve(copied));
     if (unsavedWork.size && !this.hasWarnedOfStorage) showNotice(say('notStored'));
@@ -197,7 +223,10 @@ class LiveScreen {
     if (this.linear.isChosen) return [];
     const { columns, rows } = this.display.fit($('terminal').getBoundingClientRect());
     // The page's style has already weighed the browser's setting against its author's theme.
-    const background = getComputedStyle($('screen')).colorScheme;
+    const { colorScheme } = getComputedStyle($('screen'));
+    // It names both if the system forces its own colors on the page.
+    const ofSystem = window.matchMedia('(prefers-color-scheme: dark)').matches ? 'dark' : 'light';
+    const background = colorScheme.includes(' ') ? ofSystem : colorScheme;
     const motion = window.matchMedia('(prefers-reduced-motion: reduce)').matches ? 'reduced' : 'full';
     return [['size', columns, rows], ['background', background], ['motion', motion]];
   }

@@ -5,6 +5,8 @@ const LARGEST_RECORDING = 4 * 1024 * 1024;
 const RECORDING_TYPES = ['', 'text/plain', 'application/octet-stream'];
 // Characters. Browsers take more, but mail and chat programs may cut such a link.
 const LONGEST_LINK = 8000;
+// Characters. Some chat programs take no more.
+const LONGEST_CHAT_MESSAGE = 2000;
 // The program refuses a run from outside that takes more.
 const MOST_LINKED_MOVES = 500_000;
 
@@ -17,11 +19,19 @@ const linksWork = () => window.location.protocol.startsWith('http');
  * An address of this page that opens a session at its moment; null if it would be too long.
  * @param {SavedSession} session
  */
-async function linkTo({ recording, moment, lesson }) {
+async function linkTo({ recording, moment, lesson, hasWork }) {
   const steps = [...recording.matchAll(/^@(\d+)/gm)].map(([, step]) => step);
   if ([moment ?? '', ...steps].some((count) => parseInt(count) > MOST_LINKED_MOVES)) return null;
+  // A link that carries its run shows the same in every later release, so that is preferred.
+  const whole = await linkWith([moment, lesson ?? '', recording].join('\n'));
+  const isShort = whole && whole.length <= LONGEST_CHAT_MESSAGE;
+  const isUntouchedLesson = lesson && !hasWork;
+  return isUntouchedLesson && !isShort ? linkWith([moment, lesson, ''].join('\n')) : whole;
+}
+
+/** Null if it would be too long. @param {string} text */
+async function linkWith(text) {
   // The checksum of gzip reveals a link that was damaged in transit.
-  const text = [moment, lesson ?? '', recording].join('\n');
   const stream = new Blob([text]).stream().pipeThrough(new CompressionStream('gzip'));
   const bytes = new Uint8Array(await new Response(stream).arrayBuffer());
   if (bytes.length > LONGEST_LINK) return null;
@@ -44,6 +54,7 @@ async function openingOfLink(packed) {
     throw new Refusal(say('damagedLink'));
   }
   const [, moment, lesson, text] = /^(.*)\n(.*)\n([^]*)$/.exec(await textOfRecording(unpacked)) ?? [];
+  if (lesson && !text) return { kind: 'lesson', text: lesson, moment, origin: {} };
   if (!text) throw new Refusal(say('damagedLink'));
   return { kind: 'script', text, moment, lesson, origin: { title: say('fromLink') } };
 }

@@ -8,6 +8,7 @@
  * @property {string} [moment]
  * @property {string} [lesson]
  * @property {string} [digest] What the cluster's digest has to be at that moment.
+ * @property {string} [command] What to enter at the prompt once it is open.
  * @property {Partial<SavedSession>} origin
  */
 
@@ -24,6 +25,9 @@ function openingOfSession(session) {
   // Version 1.3 saved only sessions with work.
   return { kind: 'saved', text: recording, moment, lesson, origin: { hasWork: 'journal' in session, ...session } };
 }
+
+/** @param {ProgramRequest} [request] */
+const isDrag = (request) => request?.[0] === 'mouse' && request[1] === 'drag';
 
 class TerminalLoop {
   /**
@@ -50,10 +54,20 @@ class TerminalLoop {
   /** @param {ProgramRequest} request */
   send(request) {
     if (!this.isRunning) return;
+    // The picture follows the pointer, but needn't visit each place on its way.
+    if (isDrag(request) && isDrag(this.queued.at(-1))) this.queued.pop();
     this.queued.push(request);
     const isEscape = request[0] === 'key' && request[1] === 'esc';
     if (!this.program.isBusy) this.turn();
     else if (isEscape) this.cancelIfStillBusy();
+  }
+
+  /** @param {number[]} cell */
+  async isClickable(cell) {
+    if (!this.isRunning) return false;
+    const replies = await this.program.ask([['point', ...cell]]);
+    this.planNextTurn();
+    return Boolean(/** @type {{isClickable?: boolean} | undefined} */ (replies?.[0])?.isClickable);
   }
 
   cancelIfStillBusy() {
@@ -74,6 +88,7 @@ class TerminalLoop {
   async turn(request = ['turn']) {
     if (!this.isRunning) return undefined;
     clearTimeout(this.turnTimer);
+    this.turnTimer = 0;
     const input = this.queued.splice(0);
     const state = await this.program.stateAfter([...input, request]);
     clearTimeout(this.cancelTimer);
@@ -92,9 +107,14 @@ class TerminalLoop {
       this.lastSave = performance.now();
     }
     this.listener.onState(state);
+    this.planNextTurn();
+  }
+
+  planNextTurn() {
     if (!this.isRunning || this.program.isBusy) return;
+    const wait = this.state?.wait;
     if (this.queued.length) this.turn();
-    else if (state.wait !== undefined) this.turnTimer = setTimeout(() => this.turn(), state.wait);
+    else if (wait !== undefined) this.turnTimer ||= setTimeout(() => this.turn(), wait);
   }
 
   /** @param {string} notice */

@@ -52,6 +52,7 @@ class Toolbar {
     $('link').hidden = !linksWork();
     this.onClick('link', () => this.copyLink());
     this.onClick('download', () => this.download());
+    this.onClick('copy-recording', () => this.copyRecording());
     this.onClick('choose-file', () => picker.click());
     this.onClick('new-cluster', () => screen.open(openingOfNewCluster()));
     this.onClick('to-linear', () => this.toggleLinearMode());
@@ -61,16 +62,20 @@ class Toolbar {
       $('copy-by-hand').hidden = true;
       screen.focus();
     });
-    $('screen').addEventListener('keydown', (event) => {
-      // The program has the tab key, so a keyboard needs another way to the buttons.
-      if (event.key !== 'F2') return;
-      event.preventDefault();
-      $('to-menu').focus();
-    });
+    document.addEventListener('keydown', (event) => this.onKey(event));
     picker.addEventListener('change', () => {
       if (picker.files?.length) screen.open(openingOfFile(picker.files[0]));
       picker.value = '';
     });
+  }
+
+  /** The program has the tab key, so a keyboard needs another way to the buttons, and back. @param {KeyboardEvent} event */
+  onKey(event) {
+    if (!this.screen.isShown || menuDialog.open) return;
+    if (event.key === 'Escape' && document.activeElement?.closest('button, a')) this.screen.focus();
+    if (event.key !== 'F2') return;
+    event.preventDefault();
+    $('to-menu').focus();
   }
 
   /** @type {(id: string, action: () => void) => void} */
@@ -126,12 +131,23 @@ class Toolbar {
     }
   }
 
+  /** For a browser that blocks downloads, which a page can't detect. */
+  async copyRecording() {
+    try {
+      const copy = this.completedSession().then((session) => this.copyOf(session));
+      const isCopied = await copyText(copy.then(({ recording }) => recording));
+      showNotices(isCopied ? say('recordingCopied') : '', (await copy).warning);
+    } catch (refusal) {
+      showNotice(/** @type {Refusal} */ (refusal).message);
+    }
+  }
+
   async download() {
     try {
       const session = await this.copyOf(await this.completedSession());
       const file = download(session);
       const isUnsolved = this.screen.loop?.state?.hasGoals && !session.isSolved;
-      showNotices(isUnsolved ? say('unsolved', { file }) : say('downloaded', { file }), session.warning);
+      showNotices(isUnsolved ? say('unsolved', { file }) : '', say('downloaded', { file }), session.warning);
     } catch (refusal) {
       showNotice(/** @type {Refusal} */ (refusal).message);
     }

@@ -18,6 +18,14 @@ package enum KeyBinding: Hashable, Sendable {
         }
     }
 
+    /// The keys to press.
+    package var keys: [Key] {
+        switch self {
+        case .key(let key): [key]
+        case .pair(let pair): [pair.first, pair.second]
+        }
+    }
+
     package var name: String {
         switch self {
         case .key(let key): key.name

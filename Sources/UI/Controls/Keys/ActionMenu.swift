@@ -8,10 +8,6 @@ import UIState
 struct ActionMenu: View, StateLocalizing {
     @Shared var state: ScreenState
     let selected: Int
-    var sparesPicture = false
-
-    /// The frame, and the items of a message in two columns.
-    private static let fewestRows = 5
 
     /// Where the items are. They fill the first column and then the second.
     struct Grid {
@@ -31,21 +27,15 @@ struct ActionMenu: View, StateLocalizing {
 
     /// Places the menu below its subject, or above it if it fits better there, or over it if it
     /// fits only then. Scrolls it so that the selected item is visible.
-    func grid(in screen: Rect) -> Grid {
-        var rect: Rect = screen
-        if let ring = ringToSpare {
-            rect = screen.dropFirst(columns: ring.maxX - screen.x)
-                .dropFirst(rows: ring.y - screen.y)
-        }
+    func grid(in rect: Rect) -> Grid {
         let (count, columns) = (state.menu.count, rect.width >= 76 ? 2 : 1)
         let height = (count + columns - 1) / columns + 2
         let body = rect.dropLast(rows: 1)
         let subject = RootView(state).menuSubject.map { $0.y - body.y } ?? 0
         let (above, below) = (body.prefix(rows: subject), body.dropFirst(rows: subject + 1))
-        let isBelow = sparesPicture || below.height >= height || below.height >= above.height
+        let isBelow = below.height >= height || below.height >= above.height
         let side = isBelow ? below : above
-        var room = side.height < height && body.height >= height ? body : side
-        if sparesPicture { room = ringToSpare == nil ? roomBelowRows(in: body) : body }
+        let room = side.height < height && body.height >= height ? body : side
         let size = Size(width: min(rect.width, 56 * columns), height: min(room.height, height))
         let box = Rect(
             x: rect.x + (rect.width - size.width) / 2,
@@ -53,14 +43,6 @@ struct ActionMenu: View, StateLocalizing {
         let visible = min(count, max(0, size.height - 2) * columns)
         let first = max(0, min(selected - visible / 2, count - visible))
         return Grid(box: box, columns: columns, shown: first..<first + visible)
-    }
-
-    /// A ring is as high as the screen, so the menu stands beside it.
-    private var ringToSpare: Rect? { sparesPicture ? state.layout?.ring?.ring : nil }
-
-    private func roomBelowRows(in body: Rect) -> Rect {
-        let free: Int = state.layout?.table.map { body.below($0).height } ?? body.height
-        return body.suffix(rows: max(free, Self.fewestRows))
     }
 
     /// The key that works everywhere, and in parentheses the one that works only here.
@@ -102,14 +84,19 @@ struct ActionMenu: View, StateLocalizing {
                 line = StyledLine(line.spans.map { $0.text }.joined(), .cursor, .solid)
             }
             line.render(in: row, on: &buffer)
+            buffer.offer(.item(index), in: row)
         }
-        let hidden = [
-            (glyphs.moreAbove, grid.shown.lowerBound),
-            (glyphs.moreBelow, items.count - grid.shown.upperBound),
+        let hidden: [(sign: Character, count: Int, key: Key)] = [
+            (glyphs.moreAbove, grid.shown.lowerBound, .left),
+            (glyphs.moreBelow, items.count - grid.shown.upperBound, .right),
         ]
-        let marks = hidden.filter { $1 > 0 }.map { " \($0) \(say("screen.more", count: $1)) " }
-        var footer = StyledLine(marks.joined(), .hintKey, .bold)
-        if marks.isEmpty { footer.append(" \(say("screen.ownKeys")) ", .textDim) }
+        var footer = StyledLine()
+        for (sign, count, key) in hidden where count > 0 {
+            footer.append(
+                " \(sign) \(say("screen.more", count: count)) ", .hintKey, .bold,
+                click: .keys([key]))
+        }
+        if footer.spans.isEmpty { footer.append(" \(say("screen.ownKeys")) ", .textDim) }
         footer.render(in: grid.box.suffix(rows: 1).inset(columns: 1), on: &buffer)
         buffer.overlay(grid.box, style: .menu, replacing: false)
     }

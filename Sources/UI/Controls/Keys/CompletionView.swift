@@ -27,6 +27,9 @@ struct CompletionView: View, StateLocalizing {
         let note = more > 0 ? say("screen.more", count: more) : say("screen.tabCompletesUpRecalls")
         let inside = buffer.drawPopup("", note: note, isFocused: false, in: box)
         buffer.write(rows, in: inside)
+        for index in completions.indices.prefix(CompletionView.maxRows) {
+            buffer.offer(.item(index), in: inside.row(index))
+        }
         buffer.overlay(box, style: .menu, replacing: false)
     }
 

@@ -26,12 +26,14 @@ struct KeyBar {
 
     init(_ hints: Hints, in row: Rect, _ state: ScreenState) {
         self.row = row
+        guard !state.preferences.host.hasButtons else { return }
+        if case .own(let own) = hints, state.chrome.namesKeys { placeList(own) }
         guard state.preferences.showsKeys else { return }
         switch hints {
         case .usual(let last): placeUsual(last: last, state)
         case .actions(let actions, let labels):
             placeList(actions.uniqued().compactMap { KeyHint($0, label: labels[$0], in: state) })
-        case .text: break
+        case .own: break
         }
     }
 
@@ -44,13 +46,14 @@ struct KeyBar {
         places.append((hint, Rect(x: x, y: row.y, width: hint.width, height: 1)))
     }
 
-    /// Help leads to all other keys, so it keeps its room.
+    /// Help leads to all other keys, and escape out of a mode, so they keep their room.
     private mutating func placeList(_ hints: [KeyHint]) {
-        let help: KeyHint? = hints.first { $0.target == .action(.help) }
-        var room: Int = columns - (help?.width ?? 0)
+        let kept: KeyHint? =
+            hints.first { $0.action == .help } ?? hints.first { $0.keys == [.escape] }
+        var room: Int = columns - (kept?.width ?? 0)
         for hint in hints {
-            if hint.target != help?.target { room -= hint.width }
-            if room >= 0 || hint.target == help?.target { append(hint, at: end) }
+            if hint.keys != kept?.keys { room -= hint.width }
+            if room >= 0 || hint.keys == kept?.keys { append(hint, at: end) }
         }
     }
 
@@ -88,7 +91,7 @@ struct KeyBar {
             ending.append(hint)
         }
         let others: [KeyHint] = yielding.filter { hint in
-            !ending.contains { $0.target == hint.target }
+            !ending.contains { $0.keys == hint.keys }
         }
         placeYielding(others, before: limit)
         for hint in Self.moving([.healAll, .undo], toEndOf: ending) {
@@ -111,9 +114,8 @@ struct KeyBar {
     }
 
     private static func moving(_ actions: [Action], toEndOf hints: [KeyHint]) -> [KeyHint] {
-        let targets: [PointerTarget] = actions.map(PointerTarget.action)
-        return hints.filter { !targets.contains($0.target) }
-            + hints.filter { targets.contains($0.target) }
+        func isMoved(_ hint: KeyHint) -> Bool { hint.action.map(actions.contains) == true }
+        return hints.filter { !isMoved($0) } + hints.filter(isMoved)
     }
 
     private func hint(for action: Action, _ state: ScreenState) -> KeyHint? {
@@ -128,9 +130,5 @@ struct KeyBar {
 
     func render(on buffer: inout ScreenBuffer) {
         for (hint, rect) in places { hint.line.render(in: rect.intersection(row), on: &buffer) }
-    }
-
-    func target(at point: Point) -> PointerTarget? {
-        places.first { $0.rect.contains(point) }?.hint.target
     }
 }

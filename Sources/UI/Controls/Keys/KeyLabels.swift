@@ -42,6 +42,8 @@ struct KeyLabels: StateLocalizing {
                 ?? state.wayOut
                 ?? say(state.lessonState.tour == nil ? "status.backToCluster" : "status.leaveTour")
         case .picture where state.selection.picture == .ring: return say("ring.toRows")
+        // Without its key beside it, "back" could be any way back.
+        case .stepBack where state.preferences.host.hasButtons: return say("button.stepBack")
         case .nextStop: return nextStop
         case .present: return say("status.endOfPresenting")
         default: return ActionFormatter(l10n).hint(action)

@@ -11,15 +11,8 @@ package struct MenuOverlay: KeyedOverlay {
 
     private var selected = 0
     private let wasPlaying: Bool
-    private var sparesPicture = false
 
     package init(in state: ScreenState) { wasPlaying = state.playback.isPlaying }
-
-    /// A menu for the mouse, which scrolls rather than cover the picture.
-    package init(sparingPictureIn state: ScreenState) {
-        self.init(in: state)
-        sparesPicture = true
-    }
 
     package var effectsOfOpening: [Effect] { [.setPlaying(false)] }
     package var effectsOfClosing: [Effect] { [.setPlaying(wasPlaying)] }
@@ -49,14 +42,7 @@ package struct MenuOverlay: KeyedOverlay {
         return []
     }
 
-    /// A click chooses an item, or closes the menu if it misses.
-    package mutating func handle(mouse event: MouseEvent, in state: ScreenState) -> [Effect]? {
-        if event.kind == .rightClick { return [.close, .resend(.mouse(event))] }
-        guard event.kind == .click else { return scroll(by: event, in: state) }
-        let grid = grid(in: state)
-        let index = grid.shown.first { grid.rect(of: $0).contains(event.point) }
-        return index.map { choose(state.menu[$0]) } ?? [.close]
-    }
+    package func handle(item: Int, in state: ScreenState) -> [Effect]? { choose(state.menu[item]) }
 
     package func render(_ state: ScreenState, in screen: Rect, on buffer: inout ScreenBuffer) {
         menu(in: state).render(in: screen, on: &buffer)
@@ -65,7 +51,7 @@ package struct MenuOverlay: KeyedOverlay {
     package var content: OverlayContent? { .menu }
 
     private func menu(in state: ScreenState) -> ActionMenu {
-        ActionMenu(state: state, selected: selected, sparesPicture: sparesPicture)
+        ActionMenu(state: state, selected: selected)
     }
 
     private func grid(in state: ScreenState) -> ActionMenu.Grid {

@@ -96,20 +96,68 @@ package struct Prompt: Mode, Hashable, Sendable {
         case .down, .control("n"): recall(from: state.input.commandHistory, by: -1)
         case .tab: complete(in: state)
         default:
-            guard case .partition(var side) = kind else { return field.handle(key) ? [] : nil }
+            guard case .partition = kind else { return field.handle(key) ? [] : nil }
             guard let node = key.node(among: nodeCount) else { return nil }
-            if side.contains(node) { side.remove(node) } else { side.insert(node) }
-            kind = .partition(side)
+            toggle(node)
         }
         return []
     }
 
-    /// A click on a node answers a prompt that asks for a node. Other prompts ignore the mouse.
-    package func handle(mouse event: MouseEvent, in state: ScreenState) -> [Effect]? {
-        guard case .node(let action) = kind, event.kind == .click,
-            case .cluster(.node(let node))? = RootView(state).target(at: event.point)
-        else { return [] }
-        return [.close, .triggerAt(node, action)]
+    var asksForNodes: Bool {
+        switch kind {
+        case .node, .partition: true
+        default: false
+        }
+    }
+
+    /// A click on a node answers a prompt that asks for nodes. Any other click closes the prompt,
+    /// unless that would lose what the user has typed or marked.
+    package mutating func handle(mouse event: MouseEvent, in state: ScreenState) -> [Effect]? {
+        guard event.isClick else { return [] }
+        let node: NodeID? =
+            switch RootView(state).target(at: event.point) {
+            case .cluster(.node(let node)), .cluster(.entry(let node, _)),
+                .cluster(.ballot(let node, _)):
+                node
+            default: nil
+            }
+        switch (kind, node) {
+        case (.node(let action), let node?): return [.close, .triggerAt(node, action)]
+        case (.partition, let node?): toggle(node)
+        case (.partition(let side), nil): return side.isEmpty ? [.close] : []
+        default: return field.isEmpty || !suggestion.isEmpty ? [.close] : []
+        }
+        return []
+    }
+
+    /// Puts a node on the marked side of a partition, or takes it off.
+    private mutating func toggle(_ node: NodeID) {
+        guard case .partition(var side) = kind else { return }
+        if side.contains(node) { side.remove(node) } else { side.insert(node) }
+        kind = .partition(side)
+    }
+
+    /// A click on a completion takes it.
+    package mutating func handle(item: Int, in state: ScreenState) -> [Effect]? {
+        let text: String = field.text
+        let start = text.lastIndex(of: " ").map { text.index(after: $0) } ?? text.startIndex
+        field = TextField(
+            text[..<start] + Prompt.completions(of: text, themes: state.preferences.themes)[item]
+                + " ")
+        suggestion = ""
+        return []
+    }
+
+    package func hints(in state: ScreenState) -> Hints? { .own(buttons(state.l10n)) }
+
+    func buttons(_ l10n: Localizer) -> [KeyHint] {
+        let cancel = KeyHint(.escape, l10n.say("button.cancel"))
+        switch kind {
+        case .node: return [cancel]
+        case .propose: return [KeyHint(.enter, l10n.say("button.send")), cancel]
+        case .partition: return [KeyHint(.enter, ActionFormatter(l10n).hint(.partition)), cancel]
+        default: return [KeyHint(.enter, l10n.say("button.accept")), cancel]
+        }
     }
 
     /// Draws the completions, unless they would cover an overlay. `BottomLine` draws the line.

@@ -5,7 +5,7 @@ import TerminalUI
 import UIState
 
 /// An open prompt: the line being typed, and above it a solid bar across the screen. Keys mean
-/// something else while a prompt is open, so the bar says what they do and how to leave.
+/// something else while a prompt is open, so the bar says what is asked, and has the buttons.
 struct PromptView: View, StateLocalizing {
     @Shared var state: ScreenState
     let prompt: Prompt
@@ -13,26 +13,37 @@ struct PromptView: View, StateLocalizing {
     /// - Parameter rect: the last row of the screen. The bar covers the row above it.
     func render(in rect: Rect, on buffer: inout ScreenBuffer) {
         let notice = state.input.notice.flatMap { $0.isError ? $0.text : nil }
-        let (columns, glyphs) = (rect.width - 2, buffer.glyphs)
-        let forms = advice + [say("screen.enterAcceptsEscLeaves")]
+        let buttons: StyledLine = buttons
+        let buttonColumns: Int = buttons.width(buffer.glyphs)
+        let (columns, glyphs) = (rect.width - 2 - buttonColumns, buffer.glyphs)
         // An error ends with what to type instead, so it wraps.
         let lines =
             notice.map { TextMetrics.wrap($0, columns: columns, glyphs: glyphs) }
-            ?? [TextMetrics.fitting(forms, columns: columns, glyphs: glyphs)]
+            ?? [TextMetrics.fitting(advice + [""], columns: columns, glyphs: glyphs)]
         for (index, text) in lines.prefix(BottomLine.noticeRows).reversed().enumerated() {
             let bar = Rect(x: rect.x, y: rect.y - 1 - index, width: rect.width, height: 1)
             buffer.fill(bar)
             buffer.write(
                 TextMetrics.pad(" \(text)", columns: rect.width, glyphs: glyphs),
                 notice == nil ? .prompt : .noticeError, [.bold, .reversed], in: bar)
+            buffer.offer(.ignored, in: bar)
+            guard index == 0 else { continue }
+            buttons.render(in: bar.suffix(columns: buttonColumns), on: &buffer)
         }
         line.render(in: rect, on: &buffer)
+        buffer.offer(.ignored, in: rect)
         let width: Int = TextMetrics.width(prompt.suggestion, glyphs: buffer.glyphs)
         let suggested = Rect(x: cursor(in: rect).x - width, y: rect.y, width: width, height: 1)
         buffer.overlay(suggested, style: .selection)
     }
 
     func cursor(in rect: Rect) -> Point { line.cursor(in: rect, glyphs: state.glyphs) }
+
+    /// They end the bar, unless the host has its own.
+    private var buttons: StyledLine {
+        guard !state.preferences.host.hasButtons else { return StyledLine() }
+        return StyledLine(prompt.buttons(l10n).flatMap { $0.line.spans + [StyledLine.Span(" ")] })
+    }
 
     private var line: PromptLine {
         PromptLine(StyledLine(label, .prompt, .bold), field: prompt.field)

@@ -8,6 +8,7 @@ package enum ModeInput {
     case key(Key)
     case mouse(MouseEvent)
     case paste(String)
+    case item(Int)
     case action(Action)
 }
 
@@ -56,6 +57,7 @@ extension Mode {
         case .key(let key): handle(key, in: state)
         case .mouse(let event): handle(mouse: event, in: state)
         case .paste(let text): handle(paste: text, in: state)
+        case .item(let index): handle(item: index, in: state)
         case .action(let action): handle(action: action, in: state)
         }
     }

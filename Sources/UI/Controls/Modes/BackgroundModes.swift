@@ -14,6 +14,10 @@ struct SearchMode: Mode {
     func handle(mouse event: MouseEvent, in state: ScreenState) -> [Effect]? { [] }
     func handle(paste text: String, in state: ScreenState) -> [Effect]? { [] }
     func reject(_ key: Key, _ l10n: Localizer) -> [Effect] { [] }
+
+    func hints(in state: ScreenState) -> Hints? {
+        .own([KeyHint(.escape, state.l10n.say("button.cancel"))])
+    }
 }
 
 /// Lasts while the user's code is being built. It takes only the keys that cancel the build.

@@ -38,6 +38,8 @@ package enum Effect {
     /// Stops or starts only the clock, so that a presentation can continue afterward.
     case setPlaying(Bool)
     case jump(to: Place)
+    /// Goes to a moment of the current branch, without adding to the jump history.
+    case slide(toMove: Int, time: VirtualTime?)
     case prune(branch: String)
 
     // MARK: The view
@@ -47,6 +49,7 @@ package enum Effect {
     case selectEntry(PastEntry)
     case click(PointerTarget?)
     case scroll(PaneName, by: Int)
+    case copy(title: String, text: String)
 
     // MARK: The program
 

@@ -29,6 +29,8 @@ struct KeyChord: Mode {
         [.close, .resend(.paste(text))]
     }
 
+    func hints(in state: ScreenState) -> Hints? { .own([.close(state.l10n)]) }
+
     func render(_ state: ScreenState, in screen: Rect, on buffer: inout ScreenBuffer) {
         let rect = screen.dropLast(rows: 1)
         let rows = state.preferences.keyMap.continuations(of: first)
@@ -42,6 +44,7 @@ struct KeyChord: Mode {
                 reason ?? ActionFormatter(state.l10n).help(action),
                 reason == nil ? .menu : .textDim)
             line.render(in: inside.row(index), on: &buffer)
+            buffer.offer(.keys([key]), in: inside.row(index))
         }
         buffer.overlay(box, style: .menu, replacing: false)
     }

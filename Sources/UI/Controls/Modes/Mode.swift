@@ -13,8 +13,11 @@ package protocol Mode: Sendable {
     var layer: ModeLayer { get }
 
     mutating func handle(_ key: Key, in state: ScreenState) -> [Effect]?
+    /// Takes the mouse wherever no `Click` is offered.
     mutating func handle(mouse event: MouseEvent, in state: ScreenState) -> [Effect]?
     mutating func handle(paste text: String, in state: ScreenState) -> [Effect]?
+    /// Chooses an item that the mode has offered to clicks while it drew its list.
+    mutating func handle(item: Int, in state: ScreenState) -> [Effect]?
     /// Gives an action another meaning, whether it comes from a key, a click or linear mode.
     mutating func handle(action: Action, in state: ScreenState) -> [Effect]?
     /// Answers a key that is neither a modal mode's own nor global.
@@ -40,6 +43,7 @@ extension Mode {
         nil
     }
     package mutating func handle(paste text: String, in state: ScreenState) -> [Effect]? { nil }
+    package mutating func handle(item: Int, in state: ScreenState) -> [Effect]? { nil }
     package mutating func handle(action: Action, in state: ScreenState) -> [Effect]? { nil }
 
     package func reject(_ key: Key, _ l10n: Localizer) -> [Effect] {
@@ -58,13 +62,13 @@ extension Mode {
 
 /// Where a mode is in the stack, from the bottom to the top.
 package enum ModeLayer: Comparable {
-    case panes, actionList, source, chord, overlay, prompt, build, search
+    case panes, actionList, source, chord, overlay, prompt, build, search, drag
 
     /// Whether keys stop here, even those that the mode has no use for.
     package var isModal: Bool {
         switch self {
         case .chord, .overlay, .prompt, .search: true
-        case .panes, .actionList, .source, .build: false
+        case .panes, .actionList, .source, .build, .drag: false
         }
     }
 }
@@ -77,6 +81,6 @@ package enum Hints {
     /// The keys of these actions, as far as they fit.
     /// - Parameter labels: for the actions that don't have their usual meaning.
     case actions([Action], labels: [Action: String] = [:])
-    /// A fixed line, for keys that are not actions.
-    case text(String)
+    /// A mode's own keys, which are not actions.
+    case own([KeyHint])
 }

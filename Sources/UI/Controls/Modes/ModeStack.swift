@@ -32,6 +32,7 @@ package struct ModeStack: Sendable {
         open.hasOverlay = overlay != nil
         open.keepsLogsInView = page?.keepsLogsInView == true
         open.inspectedMessage = overlay?.unwrapped(as: MessageOverlay.self)?.page.number
+        open.draggedEnd = top(of: .drag)?.unwrapped(as: TimeDrag.self)?.end
         return open
     }
 
@@ -45,6 +46,14 @@ package struct ModeStack: Sendable {
         if state.backend.isBuilding { stack.push(AnyMode(BuildMode())) }
         if state.searches.isRunning { stack.push(AnyMode(SearchMode())) }
         return stack.all.reversed()
+    }
+
+    /// The hints of the highest mode that has some.
+    func hints(in state: ScreenState) -> Hints {
+        for mode in active(in: state) {
+            if let hints = mode.hints(state) { return hints }
+        }
+        return .actions([])
     }
 
     /// Adds a mode above the others of its layer.

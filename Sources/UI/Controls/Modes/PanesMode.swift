@@ -1,6 +1,7 @@
 import Debugger
 import Localization
 import Narrators
+import Panes
 import RaftSim
 import TerminalUI
 import UIState
@@ -46,43 +47,35 @@ struct PanesMode: Mode {
     }
 
     func handle(mouse event: MouseEvent, in state: ScreenState) -> [Effect]? {
-        let target = RootView(state).target(at: event.point)
-        if event.kind == .rightClick { return openMenu(for: target, in: state) }
-        let pane = state.layout?.slot(at: event.point)?.pane
-        guard let rows = event.scrolledRows else {
-            // A click on a wire also opens the message; in the Messages pane, it only selects.
-            guard pane == .nodes, case .cluster(.message(let number)) = target else {
-                return [.click(target)]
+        let view = RootView(state)
+        let target: PointerTarget? = view.target(at: event.point)
+        switch event.kind {
+        case .click, .doubleClick: return click(on: target, in: view)
+        case .rightClick: return ShortMenu.open(for: target, at: event.point, in: state)
+        case .grab:
+            // A finger is wider than the timeline is high.
+            guard let timeline = view.timeline, timeline.isNear(event.point) else { return [] }
+            return click(on: timeline.scale.moment(at: event.point.x, in: state.history), in: view)
+        case .drag: return []
+        case .wheelUp, .wheelDown:
+            let rows: Int = event.scrolledRows ?? 0
+            if case .cluster(.entry) = target {
+                var selection = state.selection
+                selection.scrollLog(by: rows, in: state.world)
+                return [.setSelection(selection)]
             }
-            return [.click(target), .pause] + Inspector(state: state).open(message: number)
+            // The wheel scrolls the pane under the pointer; the focus stays where it is.
+            return state.layout?.slot(at: event.point).map { [.scroll($0.pane, by: rows)] }
         }
-        if case .cluster(.entry) = target {
-            var selection = state.selection
-            selection.scrollLog(by: rows, in: state.world)
-            return [.setSelection(selection)]
-        }
-        // The wheel scrolls the pane under the pointer; the focus stays where it is.
-        return pane.map { [.scroll($0, by: rows)] }
     }
 
-    /// Selects the node or the message under the pointer, and opens its menu.
-    private func openMenu(for target: PointerTarget?, in state: ScreenState) -> [Effect] {
-        guard case .cluster(let subject)? = target else { return [] }
-        var chosen: ScreenState = state
-        switch subject {
-        case .message(let number):
-            guard state.world.network.flight(number) != nil else {
-                return [
-                    .show(.error(state.l10n.say("disabled.messageIsGone", "message" => number)))
-                ]
-            }
-            chosen.selection.show(side: .messages)
-            chosen.selection.message = number
-        case .node(let node), .entry(let node, _), .ballot(let node, _):
-            chosen.selectedNode = node
-            if chosen.messageInFocus != nil { chosen.selection.show(side: nil) }
+    private func click(on target: PointerTarget?, in view: RootView) -> [Effect] {
+        switch target {
+        case .moment: [.click(target)] + (view.timeline.map { [.open(TimeDrag($0.scale))] } ?? [])
+        // It would arrive before the user could act on it.
+        case .cluster(.message): [.pause, .click(target)]
+        default: [.click(target)]
         }
-        return [.setSelection(chosen.selection), .open(MenuOverlay(sparingPictureIn: state))]
     }
 
     // MARK: Hints
@@ -130,8 +123,13 @@ struct PanesMode: Mode {
     private func pageActions(in state: ScreenState) -> [Action] {
         let turning: [Action] =
             [.nextStop] + (state.isAtLessonEnd ? [.lessons] : []) + [.previousStop, .playOrPause]
-        guard state.focusedPage == nil else { return turning + [.help] }
-        return turning + [.resetScene, .reveal, .present, .stepForward, .stepBack, .help, .quit]
+        // An exercise is solved by acting on the cluster, and a reader takes over a page to do so.
+        let isForActing: Bool = state.hasGoals || state.preferences.host.hasButtons
+        let acting: [Action] = isForActing ? [.fault, .partition, .propose] : []
+        guard state.focusedPage == nil else { return turning + acting + [.help] }
+        return turning + acting + [
+            .resetScene, .reveal, .present, .stepForward, .stepBack, .help, .quit,
+        ]
     }
 
     /// The way out of a violation, an experiment or a view comes first, and then the repairs.
@@ -150,12 +148,12 @@ struct PanesMode: Mode {
 }
 
 extension MouseEvent {
-    /// By how many rows the wheel scrolls down; nil for a click.
+    /// By how many rows the wheel scrolls down; nil for anything else.
     var scrolledRows: Int? {
         switch kind {
         case .wheelUp: -1
         case .wheelDown: 1
-        case .click, .rightClick: nil
+        case .click, .doubleClick, .rightClick, .grab, .drag: nil
         }
     }
 }

@@ -7,15 +7,9 @@ import UIState
 struct SourceMode: Mode {
     let layer = ModeLayer.source
 
-    /// The pane may cover the others, so only the hints in the last row can be clicked.
+    /// The pane may cover the others, so they get no clicks.
     func handle(mouse event: MouseEvent, in state: ScreenState) -> [Effect]? {
-        let isOnHints = event.point.y >= state.size.height - 1
-        guard !isOnHints else { return nil }
-        return switch event.kind {
-        case .wheelUp: [.trigger(.up)]
-        case .wheelDown: [.trigger(.down)]
-        case .click, .rightClick: []
-        }
+        event.scrolledRows.map { [.trigger($0 < 0 ? .up : .down)] } ?? []
     }
 
     func hints(in state: ScreenState) -> Hints? {

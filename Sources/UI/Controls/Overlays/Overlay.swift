@@ -9,20 +9,17 @@ package protocol Overlay: Mode {}
 extension Overlay {
     package var layer: ModeLayer { .overlay }
 
+    /// A click outside closes it, and the wheel works like the arrow keys.
     package mutating func handle(mouse event: MouseEvent, in state: ScreenState) -> [Effect]? {
-        scroll(by: event, in: state)
+        event.isClick ? [.close] : scroll(by: event, in: state)
     }
 
-    /// Treats the wheel like the arrow keys, and ignores a click.
-    package mutating func scroll(by event: MouseEvent, in state: ScreenState) -> [Effect] {
+    mutating func scroll(by event: MouseEvent, in state: ScreenState) -> [Effect] {
         guard let rows = event.scrolledRows else { return [] }
         return handle(rows < 0 ? .up : .down, in: state) ?? []
     }
 
-    /// Most keys mean something else in an overlay, which names them in its own frame.
-    package func hints(in state: ScreenState) -> Hints? {
-        .actions([.back], labels: [.back: state.l10n.say("status.close")])
-    }
+    package func hints(in state: ScreenState) -> Hints? { .own([.close(state.l10n)]) }
 }
 
 /// An overlay that a key opens. Open it in `Model+Actions.swift`.

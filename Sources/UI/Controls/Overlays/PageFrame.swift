@@ -24,7 +24,7 @@ struct PageFrame {
     private func width(in screen: Rect) -> Int { min(screen.width - 4, maxColumns) }
 
     /// The window's rectangle. The last row of the screen stays free for the program's notices.
-    private func box(in screen: Rect, lines: Int) -> Rect {
+    fileprivate func box(in screen: Rect, lines: Int) -> Rect {
         let height = max(0, min(screen.height - 2, rows ?? min(lines + 2, mostRows)))
         let width = width(in: screen)
         return Rect(
@@ -60,6 +60,11 @@ struct PageFrame {
             }
             buffer.overlay(part ?? inside.row(row), style: .selection)
         }
+        // The count of lines leads to those that follow.
+        if !position.isEmpty {
+            let more: [Key] = last < lines.count ? [.pageDown] : Array(repeating: .up, count: first)
+            buffer.offer(more, named: position.trimmed, in: box.row(0), withLabel: false)
+        }
         buffer.overlay(box, style: .menu, replacing: false)
     }
 }
@@ -73,14 +78,12 @@ extension ScreenBuffer {
         fill(box, style: .menu)
         var frame = PaneFrame(title, note: note, isFocused: isFocused, isBoxed: true)
         frame.noteBeforeCursor = beforeCursor
-        return frame.render(in: box, on: &self)
-    }
-}
-
-extension StyledLine {
-    /// The last row of a popup: its keys and what they do.
-    init(keyHints: [(key: String, does: String)]) {
-        self.init(keyHints.flatMap { [Span(" \($0)", .hintKey, .bold), Span(" \($1) ", .menu)] })
+        let inside: Rect = frame.render(in: box, on: &self)
+        offer(.ignored, in: box)
+        for key in [Key.escape, .enter, .tab] {
+            offer([key], named: key.name, in: box.row(0), withLabel: true)
+        }
+        return inside
     }
 }
 
@@ -96,6 +99,13 @@ extension ScrollingPage {
         let frame = frame(on: rect.size)
         let lines = lines(columns: frame.columns(in: rect), buffer.glyphs)
         frame.render(lines, offset: offset, in: rect, on: &buffer)
+    }
+
+    /// The area of its lines.
+    func inside(_ screen: Rect, _ glyphs: Glyphs) -> Rect {
+        let frame = frame(on: screen.size)
+        let count: Int = lines(columns: frame.columns(in: screen), glyphs).count
+        return frame.box(in: screen, lines: count).inset(columns: 1, rows: 1)
     }
 
     /// How far it can be scrolled on a screen of this size.

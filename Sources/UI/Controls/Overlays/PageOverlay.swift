@@ -1,3 +1,4 @@
+import Localization
 import Narrators
 import RaftSim
 import TerminalUI
@@ -27,6 +28,10 @@ package struct PageOverlay: Overlay {
     package mutating func handle(_ key: Key, in state: ScreenState) -> [Effect]? {
         let action: Action? = key == .enter ? .inspect : state.preferences.keyMap.action(of: key)
         if let effect = action.flatMap(page.followUp) { return [.close, effect] }
+        if action == .copy {
+            let text: String = page.lines.map(state.l10n.typeset).joined(separator: "\n")
+            return [.copy(title: page.title, text: text)]
+        }
         let last = view(state).lastOffset(on: state.size, state.glyphs)
         let isReadToEnd = offset >= last
         // The tour goes on asking for its keys above the page.
@@ -50,6 +55,23 @@ package struct PageOverlay: Overlay {
         // Beside a narrower page, pieces of the pane below it would show.
         if let room = roomBelowLogs(state) { buffer.fill(room) }
         view(state).render(in: screen, on: &buffer)
+        guard buffer.keepsClicks, page.offer != nil else { return }
+        let area: Rect = view(state).inside(screen, buffer.glyphs)
+        buffer.offer([.enter], named: Key.enter.name, in: area, withLabel: false)
+    }
+
+    package func hints(in state: ScreenState) -> Hints? {
+        let l10n: Localizer = state.l10n
+        var hints: [KeyHint?] = [.close(l10n)]
+        if page.offer != nil { hints.append(KeyHint(.enter, l10n.say("button.show"))) }
+        if page.loser != nil {
+            hints.append(KeyHint(.why, label: l10n.say("why.itsCause"), in: state))
+        }
+        if offset < view(state).lastOffset(on: state.size, state.glyphs) {
+            hints.append(KeyHint(.pageDown, ActionFormatter(l10n).hint(.pageDown)))
+        }
+        if state.preferences.host.hasButtons { hints.append(KeyHint(.copy, in: state)) }
+        return .own(hints.compactMap { $0 })
     }
 
     package var content: OverlayContent? { .page(page) }

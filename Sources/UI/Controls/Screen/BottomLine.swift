@@ -22,14 +22,12 @@ struct BottomLine: View, StateLocalizing {
             let isShort: Bool = TextMetrics.width(notice.text, glyphs: state.glyphs) < room.width
             if state.arrangement == .hall, isShort {
                 buffer.write(" \(notice.text)", notice.isError ? .noticeError : .notice, in: room)
+                buffer.offer(clickOnNotice, in: room)
             } else {
                 render(notice, in: rect, on: &buffer)
             }
         } else {
-            switch hints {
-            case .text(let text): buffer.write(" \(text)", .hint, in: keysArea(in: rect))
-            case let keys: KeyBar(keys, in: keysArea(in: rect), state).render(on: &buffer)
-            }
+            KeyBar(hints, in: keysArea(in: rect), state).render(on: &buffer)
         }
     }
 
@@ -41,13 +39,9 @@ struct BottomLine: View, StateLocalizing {
         return StatusLine(state.pictured, layout).leaving(rect.withinMargins).dropLast(columns: 2)
     }
 
-    /// The hints of the highest mode that has some.
     private var hints: Hints {
         if isOpening, !state.input.hasReceivedKey { return .actions([.quit]) }
-        for mode in modes.active(in: state) {
-            if let hints = mode.hints(state) { return hints }
-        }
-        return .actions([])
+        return modes.hints(in: state)
     }
 
     /// The most rows that a notice may take.
@@ -81,16 +75,16 @@ struct BottomLine: View, StateLocalizing {
             buffer.fill(row, style: .text)
             let style: StyleRole = notice.isError ? .noticeError : .notice
             buffer.write(" \(text)", style, in: row.withinMargins)
+            buffer.offer(clickOnNotice, in: row)
         }
+    }
+
+    /// Any input removes a notice. One that shows the progress of some work cancels that.
+    private var clickOnNotice: Click {
+        state.searches.isRunning || state.backend.isBuilding ? .keys([.escape]) : .ignored
     }
 
     func cursor(in rect: Rect) -> Point? {
         modes.prompt.map { PromptView(state: state, prompt: $0).cursor(in: rect) }
-    }
-
-    /// What a click on a key does.
-    func target(at point: Point, in rect: Rect) -> PointerTarget? {
-        guard modes.prompt == nil, state.input.shownNotice == nil else { return nil }
-        return KeyBar(hints, in: keysArea(in: rect), state).target(at: point)
     }
 }

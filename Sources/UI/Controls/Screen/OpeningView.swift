@@ -18,6 +18,7 @@ struct OpeningView {
     private struct Button {
         let action: Action
         let key: String
+        let click: Click
         let label: String
         var x = 0
         var y = 0
@@ -84,7 +85,7 @@ struct OpeningView {
                 let key = state.preferences.keyMap.bindings(to: action).first
             else { return nil }
             let label: String = ActionFormatter(state.l10n).hint(action)
-            return Button(action: action, key: key.name, label: label)
+            return Button(action: action, key: key.name, click: .keys(key.keys), label: label)
         }
     }
 
@@ -102,7 +103,7 @@ struct OpeningView {
                 button.action == .playOrPause
                 ? StyledLine.Span(key, .roleLeader, [.reversed, .bold])
                 : StyledLine.Span(key, .logSnapshot, [hasTints ? .pale : .reversed, .bold])
-            StyledLine([cap, StyledLine.Span(" \(button.label)")])
+            StyledLine([cap, StyledLine.Span(" \(button.label)")]).offering(button.click)
                 .render(in: button.rect, on: &buffer)
         }
     }
@@ -120,6 +121,4 @@ struct OpeningView {
             rest = rest.dropFirst(columns: BigText.width(text))
         }
     }
-
-    func action(at point: Point) -> Action? { buttons.first { $0.rect.contains(point) }?.action }
 }

@@ -8,21 +8,42 @@ import TerminalUI
 import UIState
 
 extension RootView {
-    /// What a click at `point` hits; nil if nothing is there.
+    /// A frame that knows what its keys, buttons and lists do when they are clicked.
+    package var clickableFrame: ScreenBuffer {
+        var buffer = ScreenBuffer(size: state.size, glyphs: state.glyphs)
+        buffer.keepsClicks = true
+        buffer.keepsOutlines = false
+        render(in: buffer.bounds, on: &buffer)
+        return buffer
+    }
+
+    /// Whether a click at `point` does more than move the focus or close something.
+    package func isClickable(_ point: Point) -> Bool {
+        if let click = clickableFrame.click(at: point) { return click != .ignored }
+        guard modes.overlay == nil else { return false }
+        switch target(at: point) {
+        case nil, .pane: return false
+        case .cluster(.node): return modes.prompt?.asksForNodes ?? true
+        default: return modes.prompt == nil
+        }
+    }
+
+    /// The timeline, if it is on the screen.
+    var timeline: TimelineView? {
+        guard let layout = state.layout, let slot = layout.slots.first(where: { $0.pane == .time })
+        else { return nil }
+        return TimelineView(
+            state, in: StatusLine(state.pictured, layout).leaving(layout.inside(slot)))
+    }
+
+    /// What is at `point` in the panes; nil if nothing is there.
     package func target(at point: Point) -> PointerTarget? {
         guard let layout = state.layout else { return nil }
-        let opening = OpeningView(state, layout)
         if ClockView(state: state).area(in: layout.clockRow).contains(point) {
             return .action(
                 state.isPresenting || state.lessonState.shownTour != nil ? .nextStop : .playOrPause)
         }
-        if layout.bottom.contains(point) {
-            return BottomLine(state: state, modes: modes, isOpening: opening?.offersKeys == true)
-                .target(at: point, in: layout.bottom)
-        }
-        if let opening, opening.area.contains(point) {
-            return opening.action(at: point).map(PointerTarget.action)
-        }
+        if OpeningView(state, layout)?.area.contains(point) == true { return nil }
         if layout.viewNames.contains(point),
             let name = ViewNames(state, in: layout.viewNames).target(at: point)
         {
@@ -43,9 +64,7 @@ extension RootView {
     {
         switch pane {
         case .nodes: return picture?.target(at: point).map(PointerTarget.cluster)
-        case .time:
-            let area: Rect = StatusLine(state.pictured, layout).leaving(inside)
-            return TimelineView(state, in: area).target(at: point)
+        case .time: return timeline?.target(at: point)
         case .messages where state.selection.side == .messages:
             return MessagesView(context: state.sideContext).message(at: point, in: inside).map {
                 .cluster(.message($0))
@@ -72,7 +91,8 @@ extension RootView {
         if modes.prompt != nil {
             return BottomLine(state: state, modes: modes).cursor(in: rect.row(rect.height - 1))
         }
-        guard modes.overlay == nil else { return nil }
+        // A page has linear mode for screen readers, and its caret would cut through a name.
+        guard modes.overlay == nil, !state.preferences.host.hasButtons else { return nil }
         let isInTable = state.selection.focus == .log || state.selectedNode != nil
         switch state.selection.focus {
         case .nodes, .log: return isInTable ? (drawn ?? picture)?.cursor : nil

@@ -49,7 +49,11 @@ package struct RootView: View {
             LargeHeadline.brighten(in: rect, on: &buffer)
         }
         SourceView(state: state).render(layout, on: &buffer)
-        for mode in modes.visible { mode.render(state, rect, &buffer) }
+        for mode in modes.visible {
+            // What a modal layer covers can be seen, but not clicked.
+            if mode.layer.isModal { buffer.offer(nil, in: rect) }
+            mode.render(state, rect, &buffer)
+        }
         guard state.chrome.hasBottomLine else { return view.picture }
         BottomLine(state: state, modes: modes, isOpening: opening?.offersKeys == true)
             .render(in: rect.row(rect.height - 1), on: &buffer)

@@ -73,7 +73,11 @@ struct GoalView: View, StateLocalizing {
     }
 
     private var forbidden: String? {
-        let commands: String = state.runner.forbidden.joined(separator: ", ")
+        // To a newcomer, the name of that command says nothing.
+        let names: [String] = state.runner.forbidden.map {
+            $0 == "break" ? say("caption.injectedBugs") : $0
+        }
+        let commands: String = names.joined(separator: ", ")
         return commands.isEmpty ? nil : commands
     }
 }

@@ -1,3 +1,4 @@
+import Narrators
 import RaftSim
 import TerminalUI
 import UIState
@@ -37,6 +38,21 @@ package struct CaptionView: View {
             body = rect.dropLast(rows: rows)
         }
         Self.render(state.captions, in: body, on: &buffer)
+        let named: [Action] = state.isAtLessonEnd ? [.nextStop, .lessons] : [.nextStop]
+        buffer.offer(named, namedIn: body, withLabels: false, state.l10n.keyMap)
+        if buffer.keepsClicks { offerLessons(namedIn: body, on: &buffer) }
+    }
+
+    /// A click opens a lesson that a caption recommends.
+    private func offerLessons(namedIn rect: Rect, on buffer: inout ScreenBuffer) {
+        let names: [String] = state.lessonState.catalog.groups.flatMap {
+            $0.lessons.map { $0.name }
+        }
+        // Without a hyphen, a name is an ordinary word.
+        for name in names where name.contains("-") && name != state.lessonState.lessonName {
+            buffer.offer(
+                [.paste("lessons \(name)"), .enter], named: name, in: rect, withLabel: false)
+        }
     }
 
     package static func render(

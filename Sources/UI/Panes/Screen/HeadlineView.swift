@@ -65,10 +65,17 @@ package struct HeadlineView: View {
                 " \(text)", isDetail ? .logUncommitted : style, index == 0 ? .bold : [],
                 in: rect.row(index))
         }
+        buffer.offer(namedActions, namedIn: rect.row(1), withLabels: false, state.l10n.keyMap)
         if state.isExperimenting, rect.height > 2 {
             let rows: Int = GoalView.rows(state, in: state.size)
             GoalView(state: state).render(in: rect.suffix(rows: rows), on: &buffer)
         }
+    }
+
+    /// The actions whose keys the headline's second row may name.
+    private var namedActions: [Action] {
+        if state.isAtGivenLogs { return [.stepBack, .whyNot] }
+        return state.waitsForFirstAction ? [.propose, .fault] : []
     }
 
     /// Whether it shows the sentence about the current state, and not what a lesson says.

@@ -74,6 +74,7 @@ package struct ScreenCacheKey: Equatable {
     private let isActionListOpen: Bool
     private let isRecorded: Bool
     private let glide: SeatGlide?
+    private let draggedEnd: TimelineEnd?
     private let picture: Revision
     private let runner: Revision
     private let latest: Revision
@@ -94,6 +95,7 @@ package struct ScreenCacheKey: Equatable {
         isActionListOpen = state.isActionListOpen
         picture = state.pictured.player.$runner
         glide = state.glide
+        draggedEnd = state.openModes.draggedEnd
         isRecorded = state.recording.problem == nil
         (runner, latest, timeline) = (
             state.player.$runner, state.player.$latest, state.player.$timeline

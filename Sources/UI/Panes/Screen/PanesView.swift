@@ -66,6 +66,7 @@ package struct PanesView: StateLocalizing {
     ) {
         guard slot.title == .rule else { return }
         _ = title(of: slot, why).render(in: slot.rect, on: &buffer)
+        buffer.offer([.inspect, .zoom], namedIn: slot.rect.row(0), withLabels: true, l10n.keyMap)
     }
 
     private func title(of card: CardView) -> PaneFrame {

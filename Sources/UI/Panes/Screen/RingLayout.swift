@@ -2,8 +2,8 @@ import NodeRing
 import TerminalUI
 import UIState
 
-/// The places of the ring and of what stands beside it. There is no timeline and little History,
-/// unless the user asks for them, because the empty room is what makes the ring easy to read.
+/// The places of the ring and of what stands beside it. There is little History, unless the user
+/// asks for it, because the empty room is what makes the ring easy to read.
 ///
 ///     ring    the nodes' values
 ///             logs

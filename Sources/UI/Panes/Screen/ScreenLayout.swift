@@ -107,12 +107,7 @@ package struct ScreenLayout: Sendable {
             needs)
         metrics = plan.metrics
         let isTall: Bool = screen.height >= RowPlan.tallScreen
-        if needs.wantsRing,
-            let ring = RingLayout(in: body, hasStatus: !hasClockRow, hasLegend: !isHall, needs)
-        {
-            place(ring, needs)
-            return
-        }
+        if needs.wantsRing, placeRing(in: body, hasStatus: !hasClockRow, needs) { return }
         if !needs.isTableFocused, needs.isZoomed || hasTabs {
             divider = body.withinMargins.prefix(rows: hasClockRow ? 0 : 1)
             place(needs.focus, in: body.withinMargins.below(divider), isTall: isTall, needs)
@@ -167,6 +162,32 @@ package struct ScreenLayout: Sendable {
     /// The parts of the screen that the picture of the nodes is drawn in.
     package var pictureAreas: [Rect] {
         ring.map { [$0.ring, $0.tables, $0.footnote] } ?? table.map { [$0] } ?? []
+    }
+
+    /// The timeline has a row of its own below the ring or, if the ring needs that row, the room
+    /// before the status line.
+    /// - Returns: false if the ring doesn't fit.
+    private mutating func placeRing(in body: Rect, hasStatus: Bool, _ needs: ScreenNeeds) -> Bool {
+        let hasLegend: Bool = arrangement != .hall
+        let wantsTimeline: Bool = needs.wantsRingTimeline && needs.focus != .time
+        var timeline: Rect = body.withinMargins.suffix(rows: 1)
+        if wantsTimeline,
+            let ring = RingLayout(
+                in: body.dropLast(rows: 1), hasStatus: false, hasLegend: hasLegend, needs)
+        {
+            place(ring, needs)
+            if hasStatus { status = timeline }
+        } else if let ring = RingLayout(in: body, hasStatus: hasStatus, hasLegend: hasLegend, needs)
+        {
+            place(ring, needs)
+            timeline = ring.status
+        } else {
+            return false
+        }
+        if wantsTimeline, needs.hasEvents, !timeline.isEmpty {
+            slots.append(Slot(pane: .time, rect: timeline, title: .absent))
+        }
+        return true
     }
 
     private mutating func place(_ layout: RingLayout, _ needs: ScreenNeeds) {

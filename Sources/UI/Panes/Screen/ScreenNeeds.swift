@@ -39,6 +39,8 @@ struct ScreenNeeds {
 
     /// Whether the nodes are to be a ring, if that leaves room for the rest.
     var wantsRing = false
+    /// Whether the user plays freely, and so may want to drag the time under the ring too.
+    var wantsRingTimeline = false
 
     var isTableFocused: Bool { focus == .nodes || focus == .log }
 
@@ -87,6 +89,8 @@ extension ScreenNeeds {
         hasFixedHeight = state.chrome.hasFixedHeight
         wantsTimeline = page?.shows(.timeline) ?? (!hasFixedHeight || isTour ? false : nil)
         wantsRing = state.wantsRing
+        let isGuided: Bool = isLesson || isTour || state.arrangement == .hall
+        wantsRingTimeline = !isGuided && !state.chrome.hasAudience && hasFixedHeight && film == nil
         side = state.selection.side
         sideDiagram = state.selection.side.diagramSize(in: state.world)
         guard hasPageView,

@@ -82,6 +82,7 @@ package struct ViewNames {
         var rest: Rect = row.dropFirst(columns: end - row.x + Self.gap).dropLast(columns: 1)
         let noteWidth: Int = TextMetrics.width(note, glyphs: state.glyphs)
         buffer.write(note, .textDim, in: rest.suffix(columns: noteWidth))
+        buffer.offer([.inspect], namedIn: rest, withLabels: true, state.l10n.keyMap)
         if !note.isEmpty { rest = rest.dropLast(columns: noteWidth + Self.gap) }
         if let hint, hint.width(state.glyphs) <= rest.width {
             hint.render(in: rest, on: &buffer)
@@ -95,7 +96,7 @@ package struct ViewNames {
         else { return nil }
         var line = StyledLine(key.name, .hintKey, .bold)
         line.append(" " + state.l10n.say("status.nextView"), .hint)
-        return line
+        return line.offering(.keys(key.keys))
     }
 
     package func target(at point: Point) -> PointerTarget? {

@@ -39,7 +39,9 @@ struct TermLine: StateLocalizing {
             canvas.overlay(Rect(x: now, y: y, width: 1, height: 1), style: .selection)
             isNowInLabel = true
         }
-        guard scale.now < scale.last, !isNowInLabel else { return }
+        // In a page, the marker is also the handle that shows where to drag.
+        let hasMarker: Bool = scale.now < scale.last || state.preferences.host.hasButtons
+        guard hasMarker, !isNowInLabel else { return }
         canvas.put(canvas.glyphs.nowMarker, at: now, y, .eventNow, .bold)
     }
 

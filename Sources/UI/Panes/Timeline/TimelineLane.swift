@@ -7,7 +7,7 @@ import TerminalUI
 import UIState
 
 /// The horizontal axis of the timeline. It measures microseconds, or moves where no clock runs.
-package struct TimelineScale {
+package struct TimelineScale: Sendable {
     package let start: Int
     let isTimed: Bool
     package let now: Microseconds
@@ -26,8 +26,10 @@ package struct TimelineScale {
         isTimed = state.world.setup.pace == .auto || tip.time > .start
         now = isTimed ? state.world.now.microseconds : Microseconds(history.moves)
         let showsFuture = state.playback.isForecastShown
-        lastMove = showsFuture ? tip.moves : history.moves
-        last = max(now, showsFuture ? isTimed ? tip.time.microseconds : Microseconds(tip.moves) : 0)
+        let dragged: TimelineEnd? = state.openModes.draggedEnd
+        let tipPosition: Microseconds = isTimed ? tip.time.microseconds : Microseconds(tip.moves)
+        lastMove = dragged?.move ?? (showsFuture ? tip.moves : history.moves)
+        last = max(now, dragged?.position ?? (showsFuture ? tipPosition : 0))
         span = max(last, isTimed ? 1 : Self.fewestMoves)
     }
 
@@ -58,7 +60,7 @@ package struct TimelineScale {
 
     /// The point in time at the end of a screen column, or the last one shown.
     package func moment(at x: Int, in history: History) -> PointerTarget {
-        let position = end(ofColumn: x - start)
+        let position = end(ofColumn: max(0, x - start))
         guard isTimed else { return .moment(moves: Int(clamping: position), time: nil) }
         let time = VirtualTime(microseconds: position)
         return .moment(moves: position == last ? lastMove : history.move(at: time), time: time)

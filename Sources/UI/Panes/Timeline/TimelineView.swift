@@ -10,7 +10,7 @@ import UIState
 package struct TimelineView: StateLocalizing {
     @Shared package var state: ScreenState
     private let rect: Rect
-    private let scale: TimelineScale
+    package let scale: TimelineScale
 
     /// If the status line leaves fewer columns, the timeline would say nothing.
     private static let leastWidth = 10
@@ -70,6 +70,11 @@ package struct TimelineView: StateLocalizing {
             return .moment(moves: mark.place.moves, time: nil)
         }
         return scale.moment(at: point.x, in: state.history)
+    }
+
+    /// Whether a point is on the timeline, or in a row beside it.
+    package func isNear(_ point: Point) -> Bool {
+        (rect.y - 1...rect.maxY).contains(point.y) && (rect.x..<rect.maxX).contains(point.x)
     }
 
     /// The marks that the scale covers, with their columns.

@@ -134,11 +134,11 @@ struct WhyView: View, StateLocalizing {
         return result + hint(offers(viewModel))
     }
 
-    func hint(_ offers: [(key: String, act: String)]) -> [WhyParagraph] {
+    func hint(_ offers: [WhyOffer]) -> [WhyParagraph] {
         guard state.chrome.namesKeys else { return [] }
-        let text =
-            say("why.try") + " " + offers.map { "\($0.key) \($0.act)" }.joined(separator: ", ")
-        return offers.isEmpty ? [] : [WhyParagraph(text, .hint, rank: 8, startsGroup: true)]
+        var paragraph = WhyParagraph(say("why.try"), .hint, rank: 8, startsGroup: true)
+        paragraph.offers = offers
+        return offers.isEmpty ? [] : [paragraph]
     }
 
     /// The last comparison that led to the row's own decision. Later steps are its consequences.
@@ -159,24 +159,25 @@ struct WhyView: View, StateLocalizing {
     }
 
     /// The key that goes to the cause or, at an action, the key that replays without it.
-    func nextInChain(hasCause: Bool) -> [(key: String, act: String)] {
-        if hasCause { return [(l10n.key(.why), say("why.itsCause"))] }
-        return canRemove ? [(l10n.key(.remove), say("whatIf.replayWithout"))] : []
+    func nextInChain(hasCause: Bool) -> [WhyOffer] {
+        if hasCause { return [WhyOffer(.why, say("why.itsCause"), l10n)] }
+        return canRemove ? [WhyOffer(.remove, say("whatIf.replayWithout"), l10n)] : []
     }
 
     /// The keys and commands offered below an explanation.
-    private func offers(_ viewModel: WhyViewModel) -> [(key: String, act: String)] {
+    private func offers(_ viewModel: WhyViewModel) -> [WhyOffer] {
         var offers = nextInChain(hasCause: viewModel.cause.event != nil)
         if state.why.path.leads(to: state.selectedRow) {
-            offers.append((l10n.key(.back), say("why.back")))
+            offers.append(WhyOffer(.back, say("why.back"), l10n))
         } else if let step = state.stepBeforeAnswer {
-            offers.append((l10n.key(.back), say("why.backToStep", "step" => step)))
+            offers.append(WhyOffer(.back, say("why.backToStep", "step" => step), l10n))
         }
         if let message = viewModel.message {
-            offers.append((":drop m\(message)", say("why.loses", "message" => message)))
+            offers.append(
+                WhyOffer(line: ":drop m\(message)", say("why.loses", "message" => message)))
         }
         if let missing = WhyQuestion.missing(in: state) {
-            offers.append((l10n.key(.whyNot), WhyExplainer(l10n).hint(missing)))
+            offers.append(WhyOffer(.whyNot, WhyExplainer(l10n).hint(missing), l10n))
         }
         return offers
     }
@@ -196,6 +197,8 @@ struct WhyParagraph {
     var isBold = false
     /// Whether a blank row may precede it.
     var startsGroup = false
+    /// The keys that follow the text.
+    var offers: [WhyOffer] = []
 
     init(
         _ text: String, _ style: StyleRole = .text, rank: Int, isBold: Bool = false,
@@ -274,6 +277,10 @@ struct WhyPage {
     private static func lines(
         of paragraph: WhyParagraph, _ columns: Int, _ glyphs: Glyphs, _ l10n: Localizer
     ) -> [StyledLine] {
+        guard paragraph.offers.isEmpty else {
+            return WhyOffer.lines(
+                of: paragraph.offers, after: paragraph.text, columns: columns, glyphs, l10n)
+        }
         let label = paragraph.number.map { "\($0). " } ?? ""
         let indent = TextMetrics.width(label, glyphs: glyphs)
         let modifiers: Modifiers = paragraph.isBold ? .bold : []

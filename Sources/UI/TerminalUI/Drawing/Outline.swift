@@ -57,6 +57,14 @@ extension ScreenBuffer {
         outlines.append(Outline(form: form, place: place, ink: ink, cells: cells))
     }
 
+    /// Keeps outlines from showing through an area that is filled.
+    mutating func eraseOutlines(in area: Rect) {
+        guard coversOutlines else { return outlines.removeAll { $0.touches(area) } }
+        outlines.removeAll { $0.cells.allSatisfy { area.contains($0.point) } }
+        coveringAreas.removeAll { area.intersection($0) == $0 }
+        if outlines.contains(where: { $0.touches(area) }) { coveringAreas.append(area) }
+    }
+
     /// The outlines that are still to be seen, and the indexes of the cells that they replace.
     package var visibleOutlines: (outlines: [Outline], replaced: [Int]) {
         var visible: (outlines: [Outline], replaced: [Int]) = ([], [])

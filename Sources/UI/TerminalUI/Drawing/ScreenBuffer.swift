@@ -15,6 +15,14 @@ package struct ScreenBuffer: Equatable, Sendable {
     /// Whether the screen can draw outlines. If not, views save the work of adding them.
     package var keepsOutlines = true
     var outlines: [Outline] = []
+    /// Whether the screen can hide a part of an outline. If not, its cells stand in for all of it.
+    package var coversOutlines = false
+    /// The areas that hide a part of an outline.
+    package internal(set) var coveringAreas: [Rect] = []
+
+    /// Whether it notes what clicks do. Only the frame that a click is tested against needs that.
+    package var keepsClicks = false
+    var clickAreas: [ClickArea] = []
 
     package init(size: Size, glyphs: Glyphs = .unicode) {
         self.size = size
@@ -132,8 +140,8 @@ package struct ScreenBuffer: Equatable, Sendable {
         modifiers: Modifiers = []
     ) {
         let area = rect.intersection(bounds)
-        // An outline would show through. What is left of its cells stands in for it.
-        outlines.removeAll { $0.touches(area) }
+        eraseOutlines(in: area)
+        offer(nil, in: area)
         for y in area.y..<area.maxY {
             fill(
                 row: y, columns: area.x..<area.maxX, with: character, style: style,

@@ -9,8 +9,13 @@ package struct StyledLine: View, Hashable, Sendable {
         package var text: String
         package var style: StyleRole
         package var modifiers: Modifiers
+        package var click: Click?
 
-        package init(_ text: String, _ style: StyleRole = .text, _ modifiers: Modifiers = []) {
+        package init(
+            _ text: String, _ style: StyleRole = .text, _ modifiers: Modifiers = [],
+            click: Click? = nil
+        ) {
+            self.click = click
             self.text = text
             self.style = style
             self.modifiers = modifiers
@@ -26,9 +31,14 @@ package struct StyledLine: View, Hashable, Sendable {
     }
 
     package mutating func append(
-        _ text: String, _ style: StyleRole = .text, _ modifiers: Modifiers = []
+        _ text: String, _ style: StyleRole = .text, _ modifiers: Modifiers = [], click: Click? = nil
     ) {
-        spans.append(Span(text, style, modifiers))
+        spans.append(Span(text, style, modifiers, click: click))
+    }
+
+    /// The same line, all of which can be clicked.
+    package func offering(_ click: Click) -> StyledLine {
+        StyledLine(spans.map { Span($0.text, $0.style, $0.modifiers, click: click) })
     }
 
     package func width(_ glyphs: Glyphs) -> Int {
@@ -40,9 +50,13 @@ package struct StyledLine: View, Hashable, Sendable {
         for span in spans where x < rect.maxX && rect.height > 0 {
             let fitting = TextMetrics.truncated(
                 span.text, columns: rect.maxX - x, glyphs: buffer.glyphs)
-            x += buffer.put(
+            let width: Int = buffer.put(
                 fitting, at: Point(x: x, y: rect.y), style: span.style,
                 modifiers: span.modifiers, maxWidth: rect.maxX - x)
+            if let click = span.click {
+                buffer.offer(click, in: Rect(x: x, y: rect.y, width: width, height: 1))
+            }
+            x += width
         }
     }
 }

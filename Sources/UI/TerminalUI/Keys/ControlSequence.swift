@@ -174,6 +174,7 @@ struct ControlSequence {
         return switch button & ~0b1_1100 {
         case 0: .mouse(MouseEvent(.click, at: point))
         case 2: .mouse(MouseEvent(.rightClick, at: point))
+        case 32: .mouse(MouseEvent(.drag, at: point))
         case 64: .mouse(MouseEvent(.wheelUp, at: point))
         case 65: .mouse(MouseEvent(.wheelDown, at: point))
         default: nil

@@ -20,6 +20,10 @@ package enum Key: Hashable, Sendable {
     /// The terminal is gone or asks the program to quit; the program must end.
     case endOfInput
 
+    package var isDrag: Bool {
+        if case .mouse(let event) = self { event.kind == .drag } else { false }
+    }
+
     /// The key's name in help and in key lists.
     package var name: String {
         switch self {
@@ -85,7 +89,15 @@ extension Key {
 
 /// What the mouse did, and where.
 package struct MouseEvent: Hashable, Sendable {
-    package enum Kind: String, Sendable { case click, rightClick, wheelUp, wheelDown }
+    package enum Kind: String, Sendable {
+        case click, rightClick, wheelUp, wheelDown
+        /// The second of two quick clicks at one place.
+        case doubleClick
+        /// A finger begins to move sideways here. Unlike a mouse, it has not clicked first.
+        case grab
+        /// The pointer has moved while it is down.
+        case drag
+    }
 
     package var kind: Kind
     package var point: Point
@@ -94,6 +106,8 @@ package struct MouseEvent: Hashable, Sendable {
         self.kind = kind
         self.point = point
     }
+
+    package var isClick: Bool { kind == .click || kind == .doubleClick }
 }
 
 /// Support for non-Latin keyboards. A terminal reports only the letter, so a table tells which

@@ -1,3 +1,4 @@
+import Narrators
 import TerminalUI
 
 /// What the tour says in the top rows: an explanation, and below it what to press. Without a
@@ -58,7 +59,10 @@ package struct TourText {
             let close = rest[open...].dropFirst(2).firstIndex(of: "]")
         {
             styled.append(String(rest[..<open]), .notice)
-            styled.append(String(rest[open...close]), .notice, [.reversed, .bold])
+            let key: Substring = rest[open...close]
+            let binding = KeyBinding(name: String(key.dropFirst().dropLast()))
+            styled.append(
+                String(key), .notice, [.reversed, .bold], click: binding.map { .keys($0.keys) })
             rest = rest[close...].dropFirst()
         }
         styled.append(String(rest), .notice)

@@ -12,6 +12,9 @@ package struct HostAbilities: Sendable {
     /// Whether the user can select text once the screen lets go of the mouse.
     package var selectsText = true
 
+    /// Whether it has buttons of its own, which replace the key bar and the short menu.
+    package var hasButtons = false
+
     package static let webPage = HostAbilities(
         hasFiles: false, runsPrograms: false, selectsText: false)
 

@@ -16,6 +16,8 @@ package struct InputState: Sendable {
     package var commandHistory: [String] = []
     /// The node that the last key or click chose; nil once something else was done.
     package var chosenNode: NodeID?
+    /// Whether the last input was a click on something that the inspector can show.
+    package var hasClickedSubject = false
     /// Where a node's action has moved the selection back to the waiting messages.
     package var returnedToMessages: Place?
     /// Text that goes to the clipboard with the next frame.
@@ -31,6 +33,7 @@ package struct InputState: Sendable {
     /// Clears what lasts only until the next key.
     package mutating func noteKey() {
         hasReceivedKey = true
+        hasClickedSubject = false
         notice = nil
         clipboard = nil
     }

@@ -14,8 +14,6 @@ package enum PointerTarget: Hashable {
     case row(Int)
     case pastEntry(PastEntry)
     case action(Action)
-    /// The key bar's offer to write a caption.
-    case newCaption
     case tab(PaneName)
     /// A view's name; nil for History.
     case view(SideView?)

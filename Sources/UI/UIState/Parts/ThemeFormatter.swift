@@ -64,13 +64,6 @@ package struct ThemeFormatter: Localizing {
         return l10n.typeset(notes.joined(separator: ", "))
     }
 
-    package var keyHints: [(key: String, does: String)] {
-        [
-            (say("theme.arrows"), say("theme.show")), (say("theme.enter"), say("theme.keeps")),
-            (say("theme.esc"), say("theme.takesBack")),
-        ]
-    }
-
     /// Samples of a theme's colors, one line per group.
     package var samples: [(label: String, cells: [(text: String, style: StyleRole)])] {
         [

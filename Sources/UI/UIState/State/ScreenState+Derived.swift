@@ -57,7 +57,7 @@ extension ScreenState {
     }
 
     /// Whether the user's own cluster has a leader, and the user has yet to do anything to it.
-    private var waitsForFirstAction: Bool {
+    package var waitsForFirstAction: Bool {
         let isOwn: Bool = lessonState.script == nil && lessonState.tour == nil && !world.isObserved
         return isOwn && preferences.showsKeys && history.journal.isEmpty
             && world.currentLeader != nil

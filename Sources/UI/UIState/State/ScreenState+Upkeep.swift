@@ -96,6 +96,16 @@ extension ScreenState {
         input.show(Notice(text, isError: isError))
     }
 
+    /// Puts a text on the clipboard with the next frame.
+    package mutating func copy(_ text: String, titled title: String) {
+        input.clipboard = text
+        let lines: Int = text.split(separator: "\n").count
+        showNotice(
+            l10n.say(
+                preferences.host.hasFiles ? "screen.linesCopiedWhereThe" : "host.copied",
+                "title" => title, "lines" => lines))
+    }
+
     package mutating func clearNotice() { input.notice = nil }
 
     /// Records everything up to the present moment, with a digest.

@@ -146,16 +146,19 @@ extension Model {
 
     mutating func click(_ target: PointerTarget?) {
         input.chosenNode = nil
+        if case .cluster = target { input.hasClickedSubject = true }
         switch target {
         case .action(let action): return trigger(action)
-        case .newCaption: return open(Prompt(.command, text: "say "))
         case nil: return
         case .pane(let pane), .tab(let pane): selection.focus(on: pane, in: world)
         case .view(let view): showNamedView(view)
         case .moment(let moves, let time):
             jump(toMove: moves, clock: time)
             state.showPosition()
-        case .cluster(.node(let node)): (state.selectedNode, input.chosenNode) = (node, node)
+        case .cluster(.node(let node)):
+            (state.selectedNode, input.chosenNode) = (node, node)
+            // Otherwise, the keys would still act on the message.
+            if state.isAmongMessages { selection.focus = .nodes }
         case .cluster(.entry(let node, let index)):
             selection.focus = .log
             state.selectedNode = node

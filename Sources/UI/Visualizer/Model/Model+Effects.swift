@@ -30,6 +30,10 @@ extension Model {
         case .jump(let place):
             jump(to: place)
             state.showPosition()
+        case .slide(let moves, let time):
+            state.travel(to: Place(branch: history.current, moves: moves), clock: time)
+            state.showPosition()
+        case .copy(let title, let text): state.copy(text, titled: title)
         case .prune(let name): prune(name)
         case .show(let notice): state.showNotice(notice)
         case .setSelection(let new): selection = new

@@ -105,11 +105,7 @@ extension Model {
         }
         var buffer = ScreenBuffer(size: size, glyphs: glyphs)
         RootView(self).render(in: buffer.bounds, on: &buffer)
-        let text = buffer.text(in: rect)
-        input.clipboard = text
-        let title = selection.focus.title(side: selection.side, l10n)
-        let lines = text.split(separator: "\n").count
-        state.showNotice(l10n.say("screen.linesCopiedWhereThe", "title" => title, "lines" => lines))
+        state.copy(buffer.text(in: rect), titled: selection.focus.title(side: selection.side, l10n))
     }
 
     /// Selects a history row, raising the level of detail or clearing the filter if either hides

@@ -30,6 +30,7 @@ struct SiteExport {
             catalog: catalog.withoutIDs, dark: .builtIn("default-dark"),
             light: .builtIn("default-light"), theme: theme)
         site.repository = repository ?? site.repository
+        site.lessonNames = ScenarioLibrary.all.map { $0.name }
         site.playgroundAlternatives = ProgramLanguage.alternativesInBrowser
         let files = ExportProgress().showing(folder) { site.files }
         try SignedFiles.save(files.map { (path(of: $0.name), $0.text) }, creating: folder)

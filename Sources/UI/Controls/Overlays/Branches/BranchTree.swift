@@ -48,6 +48,24 @@ package struct BranchTree: KeyedOverlay {
         [.show(.error(l10n.say("notice.noSuchKeyInBranches", "name" => key.name)))]
     }
 
+    /// A click selects a branch, and a second one switches to it.
+    package mutating func handle(item: Int, in state: ScreenState) -> [Effect]? {
+        let clicked: BranchID = BranchRow.all(state.history)[item].id
+        if clicked == selected { return handle(.enter, in: state) }
+        selected = clicked
+        return []
+    }
+
+    package func hints(in state: ScreenState) -> Hints? {
+        let l10n: Localizer = state.l10n
+        return .own([
+            .close(l10n), KeyHint(.enter, l10n.say("button.switch")),
+            KeyHint(.character("r"), l10n.say("button.rename")),
+            KeyHint(.character("x"), l10n.say("button.prune")),
+            KeyHint(.character("="), l10n.say("button.compare")),
+        ])
+    }
+
     package func render(_ state: ScreenState, in screen: Rect, on buffer: inout ScreenBuffer) {
         BranchesView(state: state, selected: selectedBranch(in: state.history).id)
             .render(in: screen, on: &buffer)

@@ -11,7 +11,7 @@ struct BranchesView: View, StateLocalizing {
     func render(in rect: Rect, on buffer: inout ScreenBuffer) {
         let rows = BranchRow.all(state.history)
         let size = Size(
-            width: min(rect.width - 4, 104), height: min(rect.height - 4, max(8, rows.count + 5)))
+            width: min(rect.width - 4, 104), height: min(rect.height - 4, max(6, rows.count + 3)))
         let box = rect.centered(size)
         let inside = buffer.drawPopup(say("branches.title"), note: "\(rows.count)", in: box)
         let titles = [
@@ -21,17 +21,13 @@ struct BranchesView: View, StateLocalizing {
         var pen = TableRowWriter(inside.row(0))
         pen.put("   " + say("branches.branch"), nameWidth(in: inside) + 3, .textDim, on: &buffer)
         finish(&pen, titles, .textDim, say("branches.beginsWith"), in: inside, on: &buffer)
-        let list = inside.dropFirst(rows: 1).dropLast(rows: 2)
+        let list = inside.dropFirst(rows: 1)
         let index = rows.firstIndex { $0.id == selected } ?? 0
         let first = max(0, min(index - list.height / 2, rows.count - list.height))
         for (number, row) in rows.dropFirst(first).prefix(list.height).enumerated() {
             render(row, in: list.row(number), on: &buffer)
+            buffer.offer(.item(first + number), in: list.row(number))
         }
-        StyledLine(keyHints: [
-            ("enter", say("branches.goesThere")), ("r", say("branches.renames")),
-            ("x", say("branches.prunes")), ("=", say("branches.compares")),
-            ("esc", say("branches.closes")),
-        ]).render(in: inside.row(inside.height - 1), on: &buffer)
         buffer.overlay(box, style: .menu, replacing: false)
     }
 

@@ -104,10 +104,26 @@ package struct ComparisonOverlay: Overlay {
     }
 
     package func hints(in state: ScreenState) -> Hints? {
-        .text(
-            state.isOnScript
-                ? state.l10n.say("comparison.lessonKeys", "key" => state.l10n.key(.nextStop))
-                : state.l10n.say("comparison.keys"))
+        let l10n: Localizer = state.l10n
+        let (step, back) = (
+            KeyHint(.character("s"), l10n.say("button.stepBoth")),
+            KeyHint(.character("S"), ActionFormatter(l10n).hint(.stepBack))
+        )
+        let why = KeyHint(.character("w"), ActionFormatter(l10n).hint(.why))
+        let details = KeyHint(.down, l10n.say("button.details"))
+        guard !state.isOnScript else {
+            let next: KeyHint? = KeyHint(.nextStop, label: l10n.say("status.goOn"), in: state)
+            return .own([next, step, back, why, details, .close(l10n)].compactMap { $0 })
+        }
+        let divergence = KeyHint(.home, l10n.say("button.divergence"))
+        let undo = KeyHint(.character("u"), ActionFormatter(l10n).hint(.visitedBack))
+        return .own([step, back, divergence, why, details, undo, .close(l10n)])
+    }
+
+    /// It fills the screen, so only its page has an outside.
+    package mutating func handle(mouse event: MouseEvent, in state: ScreenState) -> [Effect]? {
+        if event.isClick { closePage() }
+        return scroll(by: event, in: state)
     }
 
     package func render(_ state: ScreenState, in screen: Rect, on buffer: inout ScreenBuffer) {

@@ -42,6 +42,21 @@ package struct HelpOverlay: KeyedOverlay {
         append(text.replacing("\n", with: " "))
     }
 
+    package func handle(item: Int, in state: ScreenState) -> [Effect]? {
+        accept(view(state).choices[item], in: state)
+    }
+
+    package func hints(in state: ScreenState) -> Hints? {
+        let l10n: Localizer = state.l10n
+        let next: KeyHint =
+            view(state).offer == nil
+            ? KeyHint(.pageDown, ActionFormatter(l10n).hint(.pageDown))
+            : KeyHint(.enter, l10n.say("button.doIt"))
+        return .own([
+            KeyHint(.escape, l10n.say(question.isEmpty ? "status.close" : "status.clear")), next,
+        ])
+    }
+
     package func render(_ state: ScreenState, in screen: Rect, on buffer: inout ScreenBuffer) {
         view(state).render(in: screen, on: &buffer)
     }

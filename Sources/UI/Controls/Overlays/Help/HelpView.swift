@@ -56,7 +56,9 @@ struct HelpView: ScrollingPage, StateLocalizing {
         // The actions that apply to the focused pane are listed before the others.
         let here = Action.here(in: state)
         let first: [Action] = filter.isEmpty ? HelpView.mainActions + HelpView.opposites.values : []
-        if filter.isEmpty { add(say("help.page.first"), HelpView.mainActions.map { $0.row }) }
+        if filter.isEmpty {
+            add(say("help.page.first"), HelpView.mainActions.map { $0.row }.filter(lists))
+        }
         result += legend(columns: columns)
         result += answers(columns: columns)
         // A question of several words gets no key list: its answer already names the keys.
@@ -83,7 +85,7 @@ struct HelpView: ScrollingPage, StateLocalizing {
             let command = TextMetrics.pad(":help \(topic.rawValue)", columns: 19)
             var line = StyledLine(" " + command, .hintKey, .bold)
             line.append(HelpTopicFormatter(l10n).summary(topic), .menu)
-            result.append(line)
+            result.append(offering(Self.offer(of: topic), line))
         }
         return result
     }
@@ -162,11 +164,12 @@ struct HelpView: ScrollingPage, StateLocalizing {
             guard !row.command.isEmpty else { return wrapped(row.summary, 2) }
             let name = row.line
             guard name.count + row.summary.count + 4 <= columns else {
-                return [StyledLine("  " + name, .hintKey, .bold)] + wrapped(row.summary, 6)
+                return [offering(row.offer, StyledLine("  " + name, .hintKey, .bold))]
+                    + wrapped(row.summary, 6)
             }
             var line = StyledLine("  \(name)  ", .hintKey, .bold)
             line.append(row.summary, .menu)
-            return [line]
+            return [offering(row.offer, line)]
         }
     }
 
@@ -201,8 +204,34 @@ struct HelpView: ScrollingPage, StateLocalizing {
         let keys = StyledLine.Span(" " + padded, reason == nil ? .hintKey : .textDim, .bold)
         let indent = StyledLine.Span(String(repeating: " ", count: HelpView.keysWidth))
         return texts.enumerated().map { index, text in
-            StyledLine([index == 0 ? keys : indent, text])
+            offering(.act(row.action), StyledLine([index == 0 ? keys : indent, text]))
         }
+    }
+
+    /// All that a click on a line may do.
+    var choices: [HelpReply.Offer] {
+        let rows: [HelpReply.Row] = (reply?.parts ?? []).flatMap { part in
+            switch part {
+            case .explained(_, let rows), .lessons(let rows), .program(let rows),
+                .nothing(let rows):
+                rows
+            }
+        }
+        return Self.fixedChoices + rows.compactMap { $0.offer }
+    }
+
+    private static let fixedChoices: [HelpReply.Offer] =
+        Action.allCases.map { .act($0) } + HelpTopic.allCases.map(offer(of:))
+
+    private static func offer(of topic: HelpTopic) -> HelpReply.Offer {
+        .run("help \(topic.rawValue)")
+    }
+
+    private func offering(_ offer: HelpReply.Offer?, _ line: StyledLine) -> StyledLine {
+        guard let offer,
+            let index = Self.fixedChoices.firstIndex(of: offer) ?? choices.firstIndex(of: offer)
+        else { return line }
+        return line.offering(.item(index))
     }
 
     /// What enter does during a search in the help.
@@ -218,6 +247,9 @@ struct HelpView: ScrollingPage, StateLocalizing {
     private func lists(_ row: ActionRow) -> Bool {
         let isForAttached: Bool = [.rebuild, .source, .breakpoint, .editor].contains(row.action)
         if isForAttached, state.source == nil, filter.isEmpty { return false }
+        let host: HostAbilities = state.preferences.host
+        let isForTerminal: Bool = row.action == .quit || host.refusal(of: row.action, l10n) != nil
+        if host.hasButtons, isForTerminal { return false }
         let query = filter.lowercased()
         return query.isEmpty
             || ActionFormatter(l10n).help(row.action).lowercased().containsSubstring(query)

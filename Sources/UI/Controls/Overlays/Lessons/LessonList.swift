@@ -71,6 +71,16 @@ package struct LessonList: KeyedOverlay {
         return []
     }
 
+    /// A click opens a lesson. A negative item is the heading of a closed group, which it unfolds.
+    package mutating func handle(item: Int, in state: ScreenState) -> [Effect]? {
+        selected = item < 0 ? ~item : item
+        return item < 0 ? [] : handle(.enter, in: state)
+    }
+
+    package func hints(in state: ScreenState) -> Hints? {
+        .own([.close(state.l10n), KeyHint(.enter, state.l10n.say("button.open"))])
+    }
+
     package func render(_ state: ScreenState, in screen: Rect, on buffer: inout ScreenBuffer) {
         LessonListView(state: state, selected: selected, filter: filter)
             .render(in: screen, on: &buffer)

@@ -13,8 +13,8 @@ struct LessonListRows {
     private let glyphs: Glyphs
     private let l10n: Localizer
 
-    /// A group, and the selection's index relative to its first lesson.
-    private typealias Section = (group: LessonGroup, selected: Int)
+    /// A group, the index of its first lesson, and the selection's index relative to that.
+    private typealias Section = (group: LessonGroup, start: Int, selected: Int)
 
     private static let gap = 3
 
@@ -23,7 +23,9 @@ struct LessonListRows {
         _ l10n: Localizer
     ) {
         (self.columns, self.glyphs, self.l10n) = (columns, glyphs, l10n)
-        let sections: [Section] = zip(catalog.groups, catalog.starts).map { ($0, selected - $1) }
+        let sections: [Section] = zip(catalog.groups, catalog.starts).map {
+            ($0, $1, selected - $1)
+        }
         let courses: [Section] = sections.filter { $0.group.style == .course }
         for section in sections {
             switch isSearch ? .search : section.group.style {
@@ -45,7 +47,9 @@ struct LessonListRows {
         for (index, lesson) in section.group.lessons.enumerated() {
             line.append(String(repeating: " ", count: Self.gap), .menu)
             if index == section.selected { select(lesson.title, after: line) }
-            line.append(lesson.title, .menu, index == section.selected ? .bold : [])
+            line.append(
+                lesson.title, .menu, index == section.selected ? .bold : [],
+                click: .item(section.start + index))
         }
         lines += [line, StyledLine()]
     }
@@ -69,7 +73,9 @@ struct LessonListRows {
                 if isSelected { select(text, after: line) }
                 line.append(
                     TextMetrics.pad(text, columns: width), row == 0 ? .titleFocus : .menu,
-                    row == 0 || isSelected ? .bold : [])
+                    row == 0 || isSelected ? .bold : [],
+                    click: row < texts.count
+                        ? .item(row == 0 ? ~course.start : course.start + row - 1) : nil)
             }
             lines.append(line)
         }
@@ -89,7 +95,7 @@ struct LessonListRows {
         if !isOpen {
             heading.append("  " + l10n.say("lessons.count", count: lessons.count), .textDim)
         }
-        lines.append(heading)
+        lines.append(heading.offering(.item(~section.start)))
         guard isOpen else { return }
         if lessons.indices.contains(section.selected) {
             selectedLine = lines.count + section.selected
@@ -102,7 +108,7 @@ struct LessonListRows {
                 "  " + TextMetrics.pad(titles[index], columns: width), .menu,
                 index == section.selected ? .bold : [])
             if fits { line.append(lesson.summary, .textDim) }
-            lines.append(line)
+            lines.append(line.offering(.item(section.start + index)))
         }
     }
 }

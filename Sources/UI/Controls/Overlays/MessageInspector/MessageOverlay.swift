@@ -21,6 +21,9 @@ package struct MessageOverlay: Overlay {
         switch key {
         case .left, .character("h"): return inspector.open(message: page.number - 1)
         case .right, .character("l"): return inspector.open(message: page.number + 1)
+        case _ where state.preferences.keyMap.action(of: key) == .copy:
+            let lines: [String] = LinearFormatter(state.l10n).inspection(page)
+            return [.copy(title: page.title, text: lines.joined(separator: "\n"))]
         // The page stays open, so that the action continues from this message.
         case _ where state.preferences.keyMap.action(of: key) == .inspectMessage:
             return [.trigger(.inspectMessage)]
@@ -44,13 +47,19 @@ package struct MessageOverlay: Overlay {
             .inspectMessage: l10n.say("status.nextInFlight"),
         ]
         let isInFlight: Bool = state.world.network.flight(page.number) != nil
-        guard isInFlight else { return .actions([.back, .inspectMessage], labels: labels) }
+        let copy: [Action] = state.preferences.host.hasButtons ? [.copy] : []
+        guard isInFlight else { return .actions([.back, .inspectMessage] + copy, labels: labels) }
         return .actions(
-            [.back, .deliver, .fault, .duplicate, .inspectMessage, .menu], labels: labels)
+            [.back, .deliver, .fault, .duplicate, .inspectMessage, .menu] + copy, labels: labels)
     }
 
     package func render(_ state: ScreenState, in screen: Rect, on buffer: inout ScreenBuffer) {
         view(state).render(in: screen, on: &buffer)
+        guard buffer.keepsClicks else { return }
+        let inside: Rect = view(state).inside(screen, buffer.glyphs)
+        let title = Rect(x: inside.x, y: inside.y - 1, width: inside.width, height: 1)
+        buffer.offer([.left], named: "h", in: title, withLabel: false)
+        buffer.offer([.right], named: "l", in: title, withLabel: true)
     }
 
     package var content: OverlayContent? { .inspection(page) }

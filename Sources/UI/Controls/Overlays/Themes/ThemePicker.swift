@@ -33,6 +33,22 @@ package struct ThemePicker: KeyedOverlay {
         [.show(.error(l10n.say("theme.doesNothingHereArrows", "name" => key.name)))]
     }
 
+    /// A click previews a theme, and a second one selects it.
+    package func handle(item: Int, in state: ScreenState) -> [Effect]? {
+        item == state.preferences.themes.chosen ? handle(.enter, in: state) : [.showTheme(item)]
+    }
+
+    package mutating func handle(mouse event: MouseEvent, in state: ScreenState) -> [Effect]? {
+        event.isClick ? handle(.escape, in: state) : scroll(by: event, in: state)
+    }
+
+    package func hints(in state: ScreenState) -> Hints? {
+        .own([
+            KeyHint(.escape, state.l10n.say("button.cancel")),
+            KeyHint(.enter, state.l10n.say("button.select")),
+        ])
+    }
+
     package func render(_ state: ScreenState, in screen: Rect, on buffer: inout ScreenBuffer) {
         ThemePickerView(state: state).render(in: screen, on: &buffer)
     }

@@ -11,7 +11,7 @@ struct ThemePickerView: View {
     func render(in rect: Rect, on buffer: inout ScreenBuffer) {
         let samples = ThemeFormatter(state.l10n).samples
         let entries = state.preferences.themes.entries
-        let fixed = samples.count + 5
+        let fixed = samples.count + 3
         let width = min(rect.width - 2, ThemePickerView.width)
         let height = min(rect.height - 2, entries.count + fixed)
         let box = Rect(x: rect.maxX - width - 1, y: rect.y + 1, width: width, height: height)
@@ -22,6 +22,7 @@ struct ThemePickerView: View {
         let first = max(0, min(chosen - list.height / 2, entries.count - list.height))
         for (row, index) in entries.indices.dropFirst(first).prefix(list.height).enumerated() {
             render(entries[index], isChosen: index == chosen, in: list.row(row), on: &buffer)
+            buffer.offer(.item(index), in: list.row(row))
         }
         renderFooter(samples, in: inside.dropFirst(rows: list.height), on: &buffer)
         buffer.overlay(box, style: .menu, replacing: false)
@@ -37,7 +38,6 @@ struct ThemePickerView: View {
         if isChosen { buffer.overlay(rect, style: .selection) }
     }
 
-    /// The samples, and the keys below them.
     private func renderFooter(
         _ samples: [(label: String, cells: [(text: String, style: StyleRole)])], in rect: Rect,
         on buffer: inout ScreenBuffer
@@ -47,7 +47,5 @@ struct ThemePickerView: View {
             for (text, style) in sample.cells { line.append("\(text) ", style) }
             line.render(in: rect.row(row + 1), on: &buffer)
         }
-        StyledLine(keyHints: ThemeFormatter(state.l10n).keyHints)
-            .render(in: rect.row(rect.height - 1), on: &buffer)
     }
 }
