@@ -147,8 +147,8 @@ class LiveBrowser(Browser):
         self.call("Emulation.setTouchEmulationEnabled", enabled=False)
         super().resize(width, height)
 
-    def use_phone(self) -> None:
-        metrics = {"width": 390, "height": 664, "deviceScaleFactor": 3, "mobile": True}
+    def use_phone(self, width: int = 390, height: int = 664) -> None:
+        metrics = {"width": width, "height": height, "deviceScaleFactor": 3, "mobile": True}
         self.call("Emulation.setDeviceMetricsOverride", **metrics)
         self.call("Emulation.setTouchEmulationEnabled", enabled=True)
 
@@ -170,3 +170,18 @@ class LiveBrowser(Browser):
         box = self.bounds("#cells")
         x = box["left"] + box["width"] * (lines[row].index(text) + 0.5) / len(lines[row])
         return x, box["top"] + box["height"] * (row + 0.5) / len(lines)
+
+    def button(self, label: str) -> str:
+        """The selector of one of the program's buttons, once that is there."""
+        buttons = "[...document.querySelectorAll('#short-menu:not([hidden]) button, #buttons button')]"
+        found = f"{buttons}.find((one) => one.firstChild.textContent.startsWith({json.dumps(label)}))"
+        self.until(found, seconds=PATIENCE)
+        holder, key = self.run(f"[{found}.parentNode.id, {found}.dataset.key]")
+        return f"#{holder} [data-key={json.dumps(key)}]"
+
+    def mouse(self, kind: str, x: float, y: float, button: str = "left", count: int = 1) -> None:
+        self.call("Input.dispatchMouseEvent", type=kind, x=x, y=y, button=button, clickCount=count)
+
+    def click_at(self, x: float, y: float, button: str = "left", count: int = 1) -> None:
+        self.mouse("mousePressed", x, y, button, count)
+        self.mouse("mouseReleased", x, y, button, count)

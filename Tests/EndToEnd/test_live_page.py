@@ -432,28 +432,6 @@ def test_linear_mode_continues_the_session_as_text(playground):
     assert len(playground.saved_recordings()) == 1
 
 
-def test_phone_has_buttons_a_long_press_and_a_keyboard(page, pages):
-    page.use_phone()
-    page.open(f"file://{pages}/playground.html")
-    page.until_running()
-    assert 60 <= len(page.screen().splitlines()[0]) <= 65
-    sides = """[...document.querySelectorAll('#keys button, #toolbar button:not([hidden])')]
-        .flatMap((button) => [button.offsetWidth, button.offsetHeight])"""
-    assert min(page.run(sides)) >= 40
-    page.touch(*page.place_of("n2"), until=lambda: page.until_screen("isolate"))
-    page.tap("#keys [value=esc]")
-    assert page.run("document.activeElement.id") != "typing"
-    page.tap("#keys [value=':']")
-    page.until("document.activeElement.id === 'typing'")
-    page.call("Input.insertText", text="crash")
-    page.run("navigator.clipboard.readText = () => Promise.resolve(' n4')")
-    page.tap("#paste")
-    page.until_screen("crash n4")
-    page.tap("#keys [value=enter]")
-    page.until("document.activeElement.id !== 'typing'")
-    assert "crash n4" in page.open_session()["recording"]
-
-
 def test_reader_takes_over_and_returns_to_the_same_caption(page, pages):
     assert "private remark" not in (pages / "story.html").read_text()
     page.open(f"file://{pages}/story.html#at=2")

@@ -22,6 +22,7 @@ struct HardCodedTextTests {
         ("PageEngine/Traps.swift", "", "warnings of the compiler"),
         ("AttachUI/StepWriter.swift", "PEERS", "a line of the log format"),
         ("AttachUI/StoreLines.swift", "", "fields of the log format"),
+        ("Exports/HTML/LessonLinks.swift", "<p", "a tag"),
         ("Exports/SVG/LadderSVG.swift", "system-ui", "names of fonts"),
         ("Exports/Markdown/MarkdownArticle.swift", "<details>", "tags"),
         ("Exports/Markdown/Handout+Text.swift", "<details>", "tags"),

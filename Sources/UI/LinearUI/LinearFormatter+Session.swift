@@ -86,14 +86,6 @@ extension LinearFormatter {
         line(.choose, say("linear.aNumberFromTo", count: count))
     }
 
-    /// A page about one message: every field, with its value and its meaning.
-    func inspection(_ page: MessageInspection) -> [String] {
-        [page.title + "."]
-            + page.rows.map { row in
-                row.name.isEmpty ? row.text : "\(row.name): \(row.value). \(row.text)"
-            }
-    }
-
     /// `Step 5, 0.203 s. n4 votes for n3 in term 1: both logs are empty. Raft 5.4.1.`
     func row(_ row: EventRow, _ viewModel: EventRowViewModel) -> String {
         say(

@@ -138,7 +138,7 @@ extension LinearApp {
         model.close(.overlay)
         switch overlay.content {
         case .page(let page): return format.page(page)
-        case .inspection(let page): return format.inspection(page)
+        case .inspection(let page): return page.lines
         case .comparison(let sides):
             comparison = sides
             isComparing = true

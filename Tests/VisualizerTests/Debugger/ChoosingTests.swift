@@ -304,26 +304,13 @@ struct ChoosingTests {
 
     // MARK: The mouse
 
-    @Test("a right-click opens the menu of a node or a message below the picture")
+    @Test("a message's short menu drops it")
     func rightClick() throws {
-        for (label, title) in [("n2 follower", "Actions on n2"), ("x=1 ►", "Actions on m")] {
-            var model = cluster("p\n:run 3ms\n")
-            model.handle(
-                .mouse(MouseEvent(.rightClick, at: try #require(point(of: label, in: model)))))
-            let menu: Point = try #require(point(of: title, in: model))
-            #expect(try menu.y >= #require(model.state.layout?.table).maxY)
-        }
-    }
-
-    @Test("on the ring, the menu stands beside the discs")
-    func rightClickOnRing() throws {
-        var model = cluster("")
-        model.preferences.hasTints = true
-        press("Z", on: &model)
-        let ring: Rect = try #require(model.state.layout?.ring).ring
-        let log: Point = try #require(point(of: "n2 follower", in: model))
-        model.handle(.mouse(MouseEvent(.rightClick, at: log)))
-        #expect(try #require(point(of: "Actions on n2", in: model)).x >= ring.maxX)
+        var model = cluster("p\n:run 3ms\n")
+        try model.mouse(.rightClick, on: "x=1 ►")
+        let number: Int = try #require(model.selection.message)
+        try model.mouse(.click, on: "Drop it")
+        #expect(model.world.network.flight(number) == nil)
     }
 
     @Test("the inspector shows the keys for its message while that is in flight")

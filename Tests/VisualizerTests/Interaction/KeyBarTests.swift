@@ -57,7 +57,7 @@ struct KeyBarTests {
         #expect([". tick", "<> speed", "p propose n1", "x crash n1"].allSatisfy(medium.contains))
         var model: Model = model(width: 140)
         let x: Int = try #require(column(of: ":say caption", in: model))
-        model.click(RootView(model).target(at: Point(x: x, y: 35)))
+        model.mouse(.click, at: Point(x: x, y: 35))
         #expect(model.modes.prompt?.field.text == "say ")
     }
 

@@ -29,14 +29,18 @@ struct KeyConsistencyTests {
     @Test(
         "every prompt has a solid bar that shows how to leave, even with long input",
         arguments: ["p", ":", "/", "&", "m", "|", "E"], [40, 80])
-    func promptBar(key: String, width: Int) {
+    func promptBar(key: String, width: Int) throws {
         var model = led("", width, 24)
         press(key, on: &model)
         model.handle(.paste(String(repeating: "long ", count: 30)))
         #expect(row(2, of: model).contains("esc"))
         let buffer = screen(of: model)
+        let buttons: Int = try #require(
+            point(of: " enter ", in: model) ?? point(of: " esc ", in: model)
+        ).x
         #expect(
-            (0..<width).allSatisfy { buffer[$0, 22].modifiers.contains(.reversed) })
+            buttons > 0 && (0..<buttons).allSatisfy { buffer[$0, 22].modifiers.contains(.reversed) }
+        )
     }
 
     @Test(

@@ -37,7 +37,7 @@ struct FirstScreenTests {
     func tour() throws {
         var (typed, clicked) = (try model(), try model())
         press("Y", on: &typed)
-        clicked.click(RootView(clicked).target(at: try #require(point(of: "tour", in: clicked))))
+        try clicked.mouse(.click, on: "tour")
         #expect(
             typed.state.tourTitle == "No leader yet" && clicked.state.tourTitle == "No leader yet")
     }

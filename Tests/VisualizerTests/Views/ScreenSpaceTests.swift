@@ -204,7 +204,7 @@ struct ScreenSpaceTests {
         var model = model(80, 24)
         let line = "goto a mark with a name that is far too long for the row at the bottom of it"
         press(":\(line)\n", on: &model)
-        let text = rows(model).suffix(4).joined(separator: " ")
+        let text = rows(model).suffix(4).map(\.trimmed).joined(separator: " ")
         #expect(text.contains("for example: goto 41 applied n3"))
         #expect(text.contains("expected goto STEP"))
     }

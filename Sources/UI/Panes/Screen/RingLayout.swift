@@ -22,6 +22,9 @@ struct RingLayout {
     /// Empty if the status line has a row elsewhere.
     let status: Rect
 
+    /// In fewer rows, the notes beside the discs are cut short.
+    static let rowsForAllNotes = 21
+
     /// A title, and enough lines to be worth reading.
     private static let leastPaneRows = 9
     private static let fullLegendRows = 6

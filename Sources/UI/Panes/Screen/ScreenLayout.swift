@@ -171,7 +171,7 @@ package struct ScreenLayout: Sendable {
         let hasLegend: Bool = arrangement != .hall
         let wantsTimeline: Bool = needs.wantsRingTimeline && needs.focus != .time
         var timeline: Rect = body.withinMargins.suffix(rows: 1)
-        if wantsTimeline,
+        if wantsTimeline, body.height > RingLayout.rowsForAllNotes,
             let ring = RingLayout(
                 in: body.dropLast(rows: 1), hasStatus: false, hasLegend: hasLegend, needs)
         {

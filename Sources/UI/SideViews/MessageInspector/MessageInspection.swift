@@ -282,3 +282,11 @@ private struct InspectionBuilder: Localizing {
         }
     }
 }
+
+extension MessageInspection {
+    /// As plain text: every field, with its value and its meaning.
+    package var lines: [String] {
+        [title + "."]
+            + rows.map { $0.name.isEmpty ? $0.text : "\($0.name): \($0.value). \($0.text)" }
+    }
+}

@@ -22,8 +22,7 @@ package struct MessageOverlay: Overlay {
         case .left, .character("h"): return inspector.open(message: page.number - 1)
         case .right, .character("l"): return inspector.open(message: page.number + 1)
         case _ where state.preferences.keyMap.action(of: key) == .copy:
-            let lines: [String] = LinearFormatter(state.l10n).inspection(page)
-            return [.copy(title: page.title, text: lines.joined(separator: "\n"))]
+            return [.copy(title: page.title, text: page.lines.joined(separator: "\n"))]
         // The page stays open, so that the action continues from this message.
         case _ where state.preferences.keyMap.action(of: key) == .inspectMessage:
             return [.trigger(.inspectMessage)]
