@@ -84,7 +84,7 @@ struct Figure2Tests {
         #expect(missing(["I next message in flight"], in: model) == [])
     }
 
-    @Test("a click on a wire's message pauses and opens it")
+    @Test("a click on a wire's message pauses, and a second one opens it")
     func click() throws {
         var model = model(Self.elected + "\npropose n1 put x 1\nrun 5ms")
         press(" ", on: &model)
@@ -95,8 +95,9 @@ struct Figure2Tests {
         let point = try #require(hit)
         let target = RootView(model).target(at: point)
         model.handle(.mouse(MouseEvent(.click, at: point)))
-        #expect(inspected(model).map { PointerTarget.cluster(.message($0)) } == target)
         #expect(!model.playback.isPlaying)
+        model.mouse(.doubleClick, at: point)
+        #expect(inspected(model).map { PointerTarget.cluster(.message($0)) } == target)
     }
 
     @Test("the inspector names every argument and result of Figures 2 and 13")

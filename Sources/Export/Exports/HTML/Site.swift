@@ -202,7 +202,7 @@ package struct Site {
 
     private func addBoxForLogs(to html: inout SVGWriter) {
         let field: SVGWriter.Attributes = [
-            "id": "exam-logs", "rows": "3", "placeholder": "1 1 4\n1 1\n1 2 2",
+            "id": "exam-logs", "rows": "2", "placeholder": "1 1 4 | 1 1 | 1 2 2",
             "spellcheck": "false",
         ]
         html.element("div", ["id": "exam"]) { html in
