@@ -83,7 +83,7 @@ def test_pointer_shows_what_is_clickable_and_a_double_click_inspects(page, host)
     page.click_at(x, y, count=2)
     page.run("copyText = async (text) => { window.copied = await text; }")
     page.click(page.button("copy"))
-    page.until("window.copied?.includes('term')")
+    page.until("window.copied?.includes('n4')")
 
 
 @pytest.mark.parametrize("by_finger", [False, True])
@@ -136,6 +136,8 @@ def test_phone_opens_its_keyboard_only_when_asked(page, host):
     page.use_phone()
     open_playground(page, host)
     page.tap(page.button("propose"))
+    page.button("cancel")
+    page.touch(*page.place_of("n2"))
     page.button("send")
     assert page.run("document.activeElement.id") != "typing"
     page.tap("#to-keyboard")

@@ -51,6 +51,8 @@ class ScreenKeyboard {
     this.isTyping = false;
     /** Whether the reader has asked for the keyboard of a touch screen, which covers half of it. */
     this.wantsKeyboard = false;
+    /** Whether a key has come without that keyboard, as on a tablet that has a real one. */
+    this.hasRealKeys = false;
     document.addEventListener('keydown', (event) => this.onKey(event));
     this.field.addEventListener('input', (event) => {
       const { isComposing } = /** @type {InputEvent} */ (event);
@@ -62,7 +64,7 @@ class ScreenKeyboard {
   }
 
   focus() {
-    const wantsField = this.wantsKeyboard || (this.isTyping && !hasTouchScreen());
+    const wantsField = this.wantsKeyboard || (this.isTyping && (this.hasRealKeys || !hasTouchScreen()));
     (wantsField ? this.field : $('terminal')).focus({ preventScroll: !this.isTyping });
   }
 
@@ -101,7 +103,8 @@ class ScreenKeyboard {
     const name = nameOfKey(event);
     if (!name || isForInputMethod(event) || !this.takesKeysAt(document.activeElement)) return;
     event.preventDefault();
-    if (PROMPT_KEYS.includes(name) && !hasTouchScreen()) this.field.focus({ preventScroll: true });
+    this.hasRealKeys ||= document.activeElement !== this.field;
+    if (PROMPT_KEYS.includes(name)) this.field.focus({ preventScroll: true });
     this.send('key', name);
   }
 

@@ -36,22 +36,8 @@ struct LegendView {
         } else if !room.isEmpty {
             legend.renderBrief(in: room, on: &buffer)
         }
-        if outlinesArc { outlineArc(in: layout.legend.isEmpty ? room : layout.legend, on: &buffer) }
-    }
-
-    /// A page draws a timer as an arc, so its sample must not stay two cells of dots.
-    private func outlineArc(in rect: Rect, on buffer: inout ScreenBuffer) {
-        let dots: Unicode.Scalar = LegendSymbol.arcDots
-        for y in rect.y..<rect.maxY {
-            guard let x = (rect.x..<rect.maxX).first(where: { buffer[$0, y].scalar == dots }) else {
-                continue
-            }
-            let threeQuarters = Outline.Form.arc(
-                radius: 0.7, width: 0.3, end: Outline.Place(x: -1, y: 0), isLong: true)
-            buffer.addOutline(
-                threeQuarters, at: Outline.Place(x: Double(x + 1), y: Double(y) + 0.5), .timerLow,
-                .shape,
-                for: [Point(x: x, y: y), Point(x: x + 1, y: y)])
+        if outlinesArc {
+            buffer.outlineArcSamples(in: layout.legend.isEmpty ? room : layout.legend)
         }
     }
 }
