@@ -1,4 +1,5 @@
 import PictureParts
+import Scenes
 import TerminalUI
 
 extension ScreenBuffer {
