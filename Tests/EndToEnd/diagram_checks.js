@@ -38,7 +38,7 @@ function* illegibleTexts() {
     const { a: across, d: down } = text.getScreenCTM();
     const size = parseFloat(getComputedStyle(text).fontSize) * Math.min(across, down);
     if (size < SMALLEST_TEXT) yield `"${text.textContent}" has ${size} pixels`;
-    if (!isNarrow() && !isInView(text)) yield `"${text.textContent}" is out of view`;
+    if (twoColumns.matches && !isInView(text)) yield `"${text.textContent}" is out of view`;
     const covered = boxes.slice(0, place).findIndex((other) => {
       const { width, height } = intersection(other, boxes[place]);
       return width > TOLERANCE && height > TOLERANCE;

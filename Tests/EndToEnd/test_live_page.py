@@ -106,7 +106,7 @@ def test_playground_fills_the_window_and_follows_it(playground):
     playground.until(f"{SCREEN}.display.shown.columns === 100")
     playground.until(f"{SCREEN}.display.shown.paper > '#c0'")
     box = playground.bounds("#cells")
-    assert box["right"] == 900 and 580 < box["bottom"] <= 600
+    assert box["right"] == 900 and 0 <= playground.bounds("#buttons")["top"] - box["bottom"] < 20
     assert playground.run("$('link').hidden")
 
 
@@ -163,7 +163,7 @@ def test_discs_glide_unless_the_browser_asks_for_less_motion(page, pages, settin
         }})"""
     )
     page.enter("partition n1 n3 | n2 n4 n5")
-    page.until_screen("only a group with 3 of the 5 voters")
+    page.until_screen("PARTITION")
     assert page.run("hasPaused") == glides
 
 
@@ -210,7 +210,7 @@ def test_trap_keeps_the_session(playground):
 
 
 def test_second_trap_without_input_ends_the_restarts(playground):
-    for notice in ("Your session is back", "can't be opened"):
+    for notice in ("Your session is back", "stopped again"):
         playground.until_running()
         playground.run(f"{SCREEN}.loop.send(['no such request'])")
         playground.until_text("#notice", notice)

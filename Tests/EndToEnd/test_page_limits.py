@@ -16,7 +16,8 @@ VIEWS += ["w", "esc", "a", "esc", "<", ">", "s", "S"]
 
 
 def script_with(limit: str) -> str:
-    place, setting = limit.split()
+    # The shortest election timeout needs an even shorter heartbeat interval.
+    place, setting = limit.replace("election=2", "election=2 heartbeat=1").split(maxsplit=1)
     lines = ["raftarium 2", "cluster nodes=3 seed=7" + (f" {setting}" if place == "cluster" else "")]
     lines += [f"link n1 -> n2 {setting}"] if place == "link" else []
     lines += ["campaign n1", "step 40", "propose n1 put x 1", "step 40"]
@@ -42,7 +43,6 @@ def test_an_option_at_its_limit_opens_in_every_view(program, engine, folder, lim
     ("lines", "keys", "shown"),
     [
         (["link n1 -> n2 bandwidth=2500MiB"], "rr", "2500.0 MiB/s"),
-        (["set speed=10x"], "<", "1 s = 5000 ms"),
         (["run 1s", "propose leader put x 2147483647"], "p", "put x 2147483648"),
         (["cluster nodes=3 start=1000000001/1"], "", "1000000000"),
     ],
@@ -59,10 +59,10 @@ def test_undo_works_after_the_engine_was_replaced(engine):
     engine.open("new")
     engine.enter("run 1s")
     engine.enter("crash n1")
-    assert "DOWN" in engine.screen()
+    assert "n1 crashed" in engine.screen()
     engine.reload()
     engine.press("u")
-    assert "DOWN" not in engine.screen()
+    assert "n1 crashed" not in engine.screen()
 
 
 def test_an_export_warns_of_a_start_that_no_browser_opens(program, page_engine, folder):

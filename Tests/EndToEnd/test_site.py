@@ -97,7 +97,7 @@ def test_a_language_loads_only_if_it_is_shown(page: LiveBrowser, site: Path) -> 
     page.call("Emulation.setUserAgentOverride", userAgent="test", acceptLanguage="zh-CN")
     try:
         page.open(f"file://{site}/playground.html")
-        page.until_screen("帮助")
+        page.until_text("#buttons", "帮助")
     finally:
         page.call("Emulation.setUserAgentOverride", userAgent="")
     assert parts_requested(page) == ["core", "zh"]
@@ -229,7 +229,7 @@ def test_screen_speaks_the_language_of_the_export(page, program, site):
     words = write(site / "words.toml", '[action.help]\nhint = "Hilfe"\n')
     program.output("export", "--live", site / "german.html", "--language", words)
     page.open(f"file://{site}/german.html")
-    page.until_screen("Hilfe")
+    page.until_text("#buttons", "Hilfe")
 
 
 def test_export_replaces_its_own_pages_but_not_an_edited_one(program, folder):

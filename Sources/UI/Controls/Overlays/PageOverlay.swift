@@ -29,7 +29,8 @@ package struct PageOverlay: Overlay {
         let action: Action? = key == .enter ? .inspect : state.preferences.keyMap.action(of: key)
         if let effect = action.flatMap(page.followUp) { return [.close, effect] }
         if action == .copy {
-            let text: String = page.lines.map(state.l10n.typeset).joined(separator: "\n")
+            let text: String = ([page.title] + page.lines).map(state.l10n.typeset).joined(
+                separator: "\n")
             return [.copy(title: page.title, text: text)]
         }
         let last = view(state).lastOffset(on: state.size, state.glyphs)
