@@ -1,5 +1,6 @@
 """The playground and a site in Chromium, for a reader with a mouse, a finger, or an input method."""
 
+import json
 import re
 
 import pytest
@@ -200,6 +201,8 @@ def test_index_leads_to_the_tour_and_takes_logs(page, host):
     page.call("Input.insertText", text="1 2 4\n1 2\n1 3")
     page.follow("#exam button")
     page.until_screen("These logs can occur")
+    page.click(page.button("What can follow"))
+    page.button("copy")
 
 
 def test_exercise_offers_faults_at_once(page, host):
@@ -225,6 +228,14 @@ def test_link_to_an_untouched_lesson_fits_a_chat_message(page, host):
     page.open(link)
     session = page.open_session()
     assert (session["lesson"], session["moment"]) == ("figure-8", moment)
+
+
+def test_old_browser_is_not_told_that_a_link_is_damaged(page, host):
+    open_playground(page, host)
+    link = page.run(f"linkTo({SCREEN}.session)")
+    page.run("delete window.DecompressionStream")
+    page.run(f"location.href = {json.dumps(link)}")
+    page.until_text("#notice", "Safari 16.4")
 
 
 def test_embedded_figure_obeys_a_clicker_and_hands_it_back(page, host, site):

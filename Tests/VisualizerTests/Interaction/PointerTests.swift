@@ -1,4 +1,5 @@
 import Narrators
+import PictureParts
 import RaftSim
 import TerminalUI
 import TestSupport
@@ -46,6 +47,12 @@ struct PointerTests {
         var model: Model = model(picture)
         try model.mouse(.click, on: "| partition")
         for number in [4, 5] { model.mouse(.click, at: try place(ofNode: number, in: model)) }
+        let marked: ScreenBuffer = screen(of: model)
+        let names: [Point] = (1...5).compactMap {
+            model.state.layout.flatMap(model.state.picture)?.point(of: NodeID($0))
+        }
+        #expect(
+            names.map { marked[$0.x, $0.y].style == .notice } == [false, false, false, true, true])
         try model.mouse(.click, on: "enter partition")
         var typed: Model = self.model(picture)
         press("|45\n", on: &typed)
@@ -126,6 +133,30 @@ struct PointerTests {
         let lesson: Lesson = try #require(LessonListTests.lessons.first?.lessons.last)
         try model.mouse(.click, on: lesson.title)
         #expect(model.lessonState.lessonName == lesson.name)
+    }
+
+    @Test("a host's buttons keep their places in free play")
+    func places() {
+        var model: Model = model()
+        model.preferences.host.hasButtons = true
+        func places() -> [Int?] {
+            let bar: [KeyHint] = HostButtons(model.state, modes: model.modes).bar
+            return [Action.playOrPause, .healAll, .lessons, .help].map { action in
+                bar.firstIndex { $0.action == action }
+            }
+        }
+        let usual: [Int?] = places()
+        for keys in ["2", "x", " ", "|34\n", "H", "X", "r"] {
+            press(keys, on: &model)
+            #expect(places() == usual, "\(keys)")
+        }
+    }
+
+    @Test("the headline of typed logs leads to what can follow")
+    func typedLogs() throws {
+        var model: Model = modelAfter(keys: ":logs 1 2 4 | 1 2 | 1 2 | 1 | 1 3 leader=1\n")
+        try model.mouse(.click, on: "what can follow")
+        #expect(model.modes.page != nil)
     }
 
     @Test("a host with buttons gets them instead of the key bar, without quit")

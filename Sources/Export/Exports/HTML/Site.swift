@@ -203,7 +203,7 @@ package struct Site {
     private func addBoxForLogs(to html: inout SVGWriter) {
         let field: SVGWriter.Attributes = [
             "id": "exam-logs", "rows": "2", "placeholder": "1 1 4 | 1 1 | 1 2 2",
-            "spellcheck": "false",
+            "spellcheck": "false", "wrap": "off",
         ]
         html.element("div", ["id": "exam"]) { html in
             html.element("label", ["for": "exam-logs"], words: catalog.say("site.examLogs"))

@@ -5,6 +5,7 @@ const LONG_PRESS_TIME = 500;
 // In CSS pixels: how far a finger may slip during a press, and what counts as one notch of a wheel.
 const PRESS_SLACK = 10;
 const WHEEL_NOTCH = 40;
+const LONGEST_NOTCH = 120;
 
 /**
  * @typedef {object} FingerPress
@@ -130,7 +131,9 @@ class ScreenPointer {
   scroll(distance, event) {
     this.scrolled += distance;
     if (Math.abs(this.scrolled) < WHEEL_NOTCH) return;
-    this.report(this.scrolled < 0 ? 'wheelUp' : 'wheelDown', event);
+    // A browser sends a fast turn of the wheel as one event.
+    const count = Math.max(1, Math.round(Math.abs(this.scrolled) / LONGEST_NOTCH));
+    for (let done = 0; done < count; done++) this.report(this.scrolled < 0 ? 'wheelUp' : 'wheelDown', event);
     this.scrolled = 0;
   }
 }

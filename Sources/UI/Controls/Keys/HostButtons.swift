@@ -15,30 +15,47 @@ package struct HostButtons {
     package let bar: [KeyHint]
     package let menu: Menu?
 
-    /// In free play, these keep their places, so that no button moves away under a finger.
+    /// Wherever they apply, these keep their places, so that no button moves away under a finger.
     private static let fixed: [Action] = [
         .playOrPause, .stepForward, .stepBack, .slower, .faster, .why, .propose, .fault, .undo,
         .partition, .healAll,
     ]
-    private static let others: [Action] = [
-        .lessons, .tour, .help, .menu, .visitedBack, .picture, .whyNot, .command,
-    ]
+    private static let others: [Action] = [.lessons, .tour, .help, .visitedBack, .picture, .whyNot]
 
     package init(_ state: ScreenState, modes: ModeStack) {
+        let hasOnlyPanes: Bool = modes.active(in: state).allSatisfy {
+            [.panes, .drag].contains($0.layer)
+        }
         switch modes.hints(in: state) {
-        case .usual(let last):
-            let copy: [Action] = state.selection.focus == .why ? [.copy] : []
-            bar = Self.hints(for: Self.fixed + last + copy + Self.others, in: state)
+        case .usual(let last): bar = Self.hints(for: Self.usual(with: last, in: state), in: state)
+        case .actions(let asked, _) where hasOnlyPanes && state.lessonState.shownTour != nil:
+            // What a page of the tour asks for has mostly had its place since the first.
+            bar = Self.hints(
+                for: [.playOrPause, .nextStop, .back, .tick] + Self.fixed + [.help] + asked,
+                in: state)
+        case .actions(let actions, _) where hasOnlyPanes && state.hasGoals && state.isOnScript:
+            let turning: [Action] = actions.filter { [.previousStop, .nextStop].contains($0) }
+            bar = Self.hints(for: Self.usual(with: turning, in: state), in: state)
         case .actions(let actions, let labels):
-            // The tour's buttons change with the page. Its way out mustn't take another's place.
-            let isTour: Bool = state.lessonState.shownTour != nil
-            let ordered: [Action] = isTour ? actions.filter { $0 != .back } + [.back] : actions
-            bar = Self.hints(for: ordered, labels: labels, in: state)
+            let first: [Action] = actions.filter { $0 == .playOrPause }
+            let last: [Action] = actions.filter { $0 == .back && hasOnlyPanes }
+            bar = Self.hints(
+                for: first + actions.filter { !last.contains($0) } + last, labels: labels, in: state
+            )
         case .own(let own): bar = own
         }
         menu = modes.overlay?.unwrapped(as: ShortMenu.self).map {
             Menu(anchor: $0.anchor, title: $0.title(in: state), items: $0.items(in: state))
         }
+    }
+
+    /// One place is for what matters most now. What else has come up goes last, and moves nothing.
+    private static func usual(with own: [Action], in state: ScreenState) -> [Action] {
+        let question: [Action] = state.isAtGivenLogs ? [.whyNot] : []
+        let copy: [Action] = state.selection.focus == .why ? [.copy] : []
+        let topical: [Action] =
+            (question + own + copy).filter { !(fixed + [.visitedBack]).contains($0) } + [.menu]
+        return fixed + topical.prefix(1) + others + topical + [.command]
     }
 
     private static func hints(

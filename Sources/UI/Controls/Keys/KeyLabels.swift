@@ -44,6 +44,7 @@ struct KeyLabels: StateLocalizing {
         case .picture where state.selection.picture == .ring: return say("ring.toRows")
         // Without its key beside it, "back" could be any way back.
         case .stepBack where state.preferences.host.hasButtons: return say("button.stepBack")
+        case .whyNot where state.isAtGivenLogs: return say("logs.whatCanFollow")
         case .nextStop: return nextStop
         case .present: return say("status.endOfPresenting")
         default: return ActionFormatter(l10n).hint(action)

@@ -162,7 +162,9 @@ package struct Prompt: Mode, Hashable, Sendable {
 
     /// Draws the completions, unless they would cover an overlay. `BottomLine` draws the line.
     package func render(_ state: ScreenState, in screen: Rect, on buffer: inout ScreenBuffer) {
-        guard kind == .command, !state.openModes.hasOverlay else { return }
+        guard !state.openModes.hasOverlay else { return }
+        if case .partition(let side) = kind { RootView(state).mark(side, on: &buffer) }
+        guard kind == .command else { return }
         CompletionView(state: state, prompt: self).render(in: screen.dropLast(rows: 1), on: &buffer)
     }
 

@@ -82,6 +82,18 @@ extension RootView {
 
     private var picture: (any Picture)? { state.layout.flatMap(state.pictured.picture) }
 
+    /// Highlights the names of some nodes in the picture.
+    func mark(_ nodes: some Sequence<NodeID>, on buffer: inout ScreenBuffer) {
+        guard let picture else { return }
+        for node in nodes {
+            guard let start = picture.point(of: node) else { continue }
+            let name = Rect(
+                x: start.x, y: start.y, width: TextMetrics.width(state.l10n.name(node)), height: 1)
+            buffer.paint(name, style: .notice)
+            buffer.add([.reversed, .bold], to: name)
+        }
+    }
+
     private var history: HistoryView { HistoryView(state, state.layout) }
 
     /// The position of the terminal's cursor: in the prompt if one is open, otherwise on the

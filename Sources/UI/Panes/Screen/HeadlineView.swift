@@ -65,7 +65,7 @@ package struct HeadlineView: View {
                 " \(text)", isDetail ? .logUncommitted : style, index == 0 ? .bold : [],
                 in: rect.row(index))
         }
-        buffer.offer(namedActions, namedIn: rect.row(1), withLabels: false, state.l10n.keyMap)
+        buffer.offer(namedActions, namedIn: rect.row(1), withLabels: true, state.l10n.keyMap)
         if state.isExperimenting, rect.height > 2 {
             let rows: Int = GoalView.rows(state, in: state.size)
             GoalView(state: state).render(in: rect.suffix(rows: rows), on: &buffer)

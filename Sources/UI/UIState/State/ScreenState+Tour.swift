@@ -48,7 +48,9 @@ extension ScreenState {
         guard let title = tourTitle, !hasBegun else {
             return TourText(note: note, instruction: instruction)
         }
-        return TourText(title: title, claim: tour.step.claim, instruction: instruction)
+        let tellsOfClicks: Bool = tour.stepIndex == 0 && preferences.host.hasButtons
+        let advice: String = tellsOfClicks ? " " + l10n.say("tour.clickKeys") : ""
+        return TourText(title: title, claim: tour.step.claim, instruction: instruction + advice)
     }
 
     /// How to return to a tour that was left, for linear mode.

@@ -56,6 +56,11 @@ struct HelpView: ScrollingPage, StateLocalizing {
         // The actions that apply to the focused pane are listed before the others.
         let here = Action.here(in: state)
         let first: [Action] = filter.isEmpty ? HelpView.mainActions + HelpView.opposites.values : []
+        if filter.isEmpty, state.preferences.host.hasButtons {
+            let advice: [String] = TextMetrics.wrap(
+                say("help.page.pointer"), columns: columns, glyphs: state.glyphs)
+            result += advice.map { StyledLine($0, .menu) }
+        }
         if filter.isEmpty {
             add(say("help.page.first"), HelpView.mainActions.map { $0.row }.filter(lists))
         }
