@@ -239,7 +239,8 @@ def test_old_browser_is_not_told_that_a_link_is_damaged(page, host):
 
 
 def test_embedded_figure_obeys_a_clicker_and_hands_it_back(page, host, site):
-    write(site / "slides.htm", '<link rel="icon" href="data:,"><iframe src="an-election.html#embed" width="760" height="480"></iframe>')
+    frame = '<iframe src="an-election.html#embed" width="760" height="480"></iframe>'
+    write(site / "slides.htm", '<link rel="icon" href="data:,">' + frame)
     page.open(f"{host}slides.htm")
     page.until("frames[0].document.querySelector('#drawing .node')", seconds=PATIENCE)
     page.click("iframe")

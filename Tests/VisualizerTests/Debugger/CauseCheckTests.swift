@@ -3,9 +3,9 @@ import RaftSim
 import TestSupport
 import Testing
 
-@testable import LinearUI
 @testable import Controls
 @testable import Debugger
+@testable import LinearUI
 @testable import Panes
 @testable import RaftWorld
 @testable import UIState

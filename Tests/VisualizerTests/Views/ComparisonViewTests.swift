@@ -2,9 +2,9 @@ import RaftSim
 import TerminalUI
 import Testing
 
-@testable import LinearUI
 @testable import Controls
 @testable import Debugger
+@testable import LinearUI
 @testable import Panes
 @testable import UIState
 @testable import Visualizer

@@ -133,7 +133,7 @@ package struct EventNarrator: Localizing {
             let key: MessageKey =
                 phrase == "loss.dropped"
                 ? l10n.source.phrases.dropped : MessageKey(stringLiteral: phrase)
-            values[index] = operand.placeholder => say(key, count: count, values)
+            values[index] = (operand.placeholder => say(key, count: count, values))
         }
         return values
     }
