@@ -192,6 +192,37 @@ def test_zooming_in_enlarges_the_letters(page, host):
     assert widths == sorted(set(widths))
 
 
+def test_screen_is_light_under_a_light_theme_of_high_contrast(page, host):
+    page.emulate({"forced-colors": "active", "prefers-color-scheme": "light", "prefers-reduced-motion": "reduce"})
+    open_playground(page, host)
+    assert page.run(f"{SCREEN}.display.shown.paper") > "#c0"
+
+
+def test_screen_is_drawn_again_after_the_canvas_was_lost(page, host):
+    open_playground(page, host)
+    before = page.run("$('cells').toDataURL()")
+    page.run(f"{SCREEN}.display.pen.reset(); $('cells').dispatchEvent(new Event('contextrestored'))")
+    assert page.run("$('cells').toDataURL()") == before
+
+
+def test_enter_that_ends_a_composition_sends_no_line(page, host):
+    open_playground(page, host)
+    page.click("#to-linear")
+    page.until_text("#lines", "linear mode")
+    page.call("Input.insertText", text="crash")
+    page.call("Input.dispatchKeyEvent", type="rawKeyDown", key="Enter", windowsVirtualKeyCode=229)
+    assert page.run("$('line').value") == "crash"
+
+
+def test_recording_can_be_copied_where_downloads_are_blocked(page, host):
+    open_playground(page, host)
+    page.enter("crash n2")
+    page.run("navigator.clipboard.write = () => Promise.reject(new Error('denied'))")
+    page.click("#to-menu")
+    page.click("#copy-recording")
+    page.until("$('copy-text').value.includes('crash n2')", seconds=PATIENCE)
+
+
 def test_index_leads_to_the_tour_and_takes_logs(page, host):
     page.open(f"{host}index.html")
     page.follow("#tour")
@@ -203,6 +234,23 @@ def test_index_leads_to_the_tour_and_takes_logs(page, host):
     page.until_screen("These logs can occur")
     page.click(page.button("What can follow"))
     page.button("copy")
+
+
+def test_logs_in_an_address_run_no_command(page, host):
+    open_playground(page, host, "#logs=1+1|1|1%0A:crash+n1")
+    page.until_screen("crash")
+    assert "crash n1" not in page.open_session()["recording"]
+
+
+def test_double_click_on_a_button_crashes_one_node(page, host):
+    open_playground(page, host)
+    page.enter("run until leader")
+    box = page.bounds(page.button("crash"))
+    for count in (1, 2):
+        page.click_at(box["left"] + 9, box["top"] + 9, count=count)
+    until_recorded(page, "crash n")
+    page.until_running()
+    assert "cancel" not in page.text("#buttons")
 
 
 def test_exercise_offers_faults_at_once(page, host):

@@ -157,12 +157,14 @@ struct LanguageOptions: ParsableArguments {
 
     func validate() throws {
         if printLanguage, language == nil {
-            throw CleanExit.message(BuiltInLanguages.toml(of: "en"))
+            throw CleanExit.message(english)
         }
         if let refusal = ProgramLanguage.current.error { throw ValidationError(refusal) }
         guard printLanguage else { return }
         ProgramLanguage.current.problems.forEach(printError)
         let work = ProgramLanguage.onScreen.translation.map(TranslationWork.init)
-        throw CleanExit.message(work?.toml ?? BuiltInLanguages.toml(of: "en"))
+        throw CleanExit.message(work?.toml ?? english)
     }
+
+    private var english: String { TabledCatalog(BuiltInLanguages.toml(of: "en")).text }
 }

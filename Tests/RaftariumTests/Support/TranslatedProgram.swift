@@ -46,7 +46,7 @@ struct TranslatedProgram {
     /// Replaces Latin letters with Cyrillic ones in a language file, except in message keys,
     /// comments and placeholders.
     static func translated(_ toml: String) -> String {
-        guard let head = toml.firstRange(of: "\n# [") else { return toml }
+        guard let head = toml.firstRange(of: "\n[") else { return toml }
         var result = String(toml[..<head.lowerBound])
         var rest = toml[head.lowerBound...]
         var isText = false

@@ -83,6 +83,37 @@ struct PointerTests {
         #expect(model.world.nodes[0].isUp)
     }
 
+    @Test("a double click repeats a step, but no fault, and doesn't hit what it has uncovered")
+    func doubleClicks() throws {
+        func after(_ kinds: [MouseEvent.Kind], on text: String, in start: Model) throws -> String {
+            var model: Model = start
+            let place: Point = try #require(point(of: text, in: model))
+            for kind in kinds { model.mouse(kind, at: place) }
+            return "\(model.world.digest) \(model.modes.all.count) \(model.hasQuit)"
+        }
+        var (busy, noticed) = (model(), model())
+        busy.perform("propose n1 put x 1")
+        busy.state.clearNotice()
+        noticed.state.showNotice(String(repeating: "-", count: 30) + " notice")
+        let double: [MouseEvent.Kind] = [.click, .doubleClick]
+        #expect(
+            try after(double, on: "s step", in: busy)
+                == after([.click, .click], on: "s step", in: busy))
+        #expect(
+            try after(double, on: "x crash", in: busy) == after([.click], on: "x crash", in: busy))
+        #expect(
+            try after(double, on: "notice", in: noticed)
+                == after([.click], on: "notice", in: noticed))
+    }
+
+    @Test("the short menu proposes at its own node")
+    func proposal() throws {
+        var model: Model = model()
+        model.mouse(.rightClick, at: try place(ofNode: 4, in: model))
+        try model.mouse(.click, on: "Propose a write here")
+        #expect(model.modes.prompt?.kind == .propose(NodeID(4)))
+    }
+
     @Test("playback waits while the short menu is open")
     func waiting() throws {
         var model: Model = model()

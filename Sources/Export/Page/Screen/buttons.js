@@ -7,6 +7,7 @@
  * @property {string} key As the help writes it.
  * @property {string[]} keys The names of the keys to press.
  * @property {boolean} isEnabled
+ * @property {boolean} repeats Whether the second half of a double click counts.
  * @property {string} [action]
  * @typedef {{column: number, row: number, title: string, items: ProgramButton[]}} ProgramMenu
  */
@@ -50,7 +51,9 @@ class ButtonList {
   /** @param {number} place */
   add(place) {
     const button = element('button', {}, element('span'), element('kbd'));
-    button.addEventListener('click', () => this.onPress(this.shown[place]));
+    button.addEventListener('click', ({ detail: count }) => {
+      if (count < 2 || this.shown[place].repeats) this.onPress(this.shown[place]);
+    });
     return this.holder.appendChild(button);
   }
 }

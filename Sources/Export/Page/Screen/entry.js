@@ -47,8 +47,10 @@ function openingOfAddress() {
   const asked = new URLSearchParams(window.location.hash.slice(1));
   const [lesson, logs] = [asked.get('lesson'), asked.get('logs')];
   if (lesson) return { kind: 'lesson', text: lesson, origin: {} };
-  if (logs) return { ...openingOfNewCluster(), command: `logs ${logs.replace(/\r\n?/g, '\n')}` };
-  return undefined;
+  if (!logs) return undefined;
+  // At the prompt, a line that begins with a colon would be a command of its own.
+  const lines = logs.split(/\r\n|[\n\r\v\f\x85\u2028\u2029]/).map((line) => line.replace(/^:/, ' :'));
+  return { ...openingOfNewCluster(), command: `logs ${lines.join('\n')}` };
 }
 
 /** The fragment of the address without what concerns the screen. */

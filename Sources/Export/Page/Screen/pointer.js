@@ -38,10 +38,14 @@ class ScreenPointer {
       else this.onTouchMove(event);
     });
     for (const end of ['pointerup', 'pointercancel']) canvas.addEventListener(end, () => this.onRelease());
+    this.wasPressedLast = false;
+    document.addEventListener('mousedown', ({ target }) => { this.wasPressedLast = target === canvas; });
     // As in a terminal, a click counts when it begins. The browser sends this for a finished tap too.
     canvas.addEventListener('mousedown', (event) => {
       const isClick = event.button === 0 && !event.ctrlKey && (this.touch?.kind ?? 'tap') === 'tap';
-      if (isClick) this.report(event.detail === 2 ? 'doubleClick' : 'click', event);
+      // The first half of a double click may have been on a menu that is gone now.
+      const isStray = event.detail > 1 && !this.wasPressedLast;
+      if (isClick && !isStray) this.report(event.detail === 2 ? 'doubleClick' : 'click', event);
     });
     canvas.addEventListener('contextmenu', (event) => {
       event.preventDefault();

@@ -14,6 +14,7 @@ package struct HostButtons {
 
     package let bar: [KeyHint]
     package let menu: Menu?
+    private let keyMap: KeyMap
 
     /// Wherever they apply, these keep their places, so that no button moves away under a finger.
     private static let fixed: [Action] = [
@@ -23,6 +24,7 @@ package struct HostButtons {
     private static let others: [Action] = [.lessons, .tour, .help, .visitedBack, .picture, .whyNot]
 
     package init(_ state: ScreenState, modes: ModeStack) {
+        keyMap = state.preferences.keyMap
         let hasOnlyPanes: Bool = modes.active(in: state).allSatisfy {
             [.panes, .drag].contains($0.layer)
         }
@@ -48,6 +50,9 @@ package struct HostButtons {
             Menu(anchor: $0.anchor, title: $0.title(in: state), items: $0.items(in: state))
         }
     }
+
+    /// Whether the second half of a double click counts.
+    package func repeats(_ button: KeyHint) -> Bool { keyMap.repeats(button.keys) }
 
     /// One place is for what matters most now. What else has come up goes last, and moves nothing.
     private static func usual(with own: [Action], in state: ScreenState) -> [Action] {

@@ -84,3 +84,15 @@ package struct KeyHint: Sendable {
         return line
     }
 }
+
+extension KeyMap {
+    private static let repeatable: Set<Action> = [
+        .stepForward, .stepBack, .tick, .tickBack, .slower, .faster, .nextStop, .previousStop,
+        .pageDown, .pageUp, .up, .down, .left, .right, .nextView, .why, .visitedBack,
+    ]
+
+    /// Whether two quick clicks on a button with these keys mean to press them twice.
+    func repeats(_ keys: [Key]) -> Bool {
+        keys.count == 1 && action(of: keys[0]).map(Self.repeatable.contains) == true
+    }
+}

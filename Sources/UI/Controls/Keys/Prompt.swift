@@ -113,7 +113,7 @@ package struct Prompt: Mode, Hashable, Sendable {
     /// A click on a node answers a prompt that asks for nodes. Any other click closes the prompt,
     /// unless that would lose what the user has typed or marked.
     package mutating func handle(mouse event: MouseEvent, in state: ScreenState) -> [Effect]? {
-        guard event.isClick else { return [] }
+        guard event.kind == .click else { return [] }
         let node: NodeID? =
             switch RootView(state).target(at: event.point) {
             case .cluster(.node(let node)), .cluster(.entry(let node, _)),

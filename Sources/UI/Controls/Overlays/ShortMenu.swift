@@ -95,9 +95,10 @@ struct ShortMenu: Overlay {
     /// Any other key closes the menu, and does what it usually does.
     func handle(_ key: Key, in state: ScreenState) -> [Effect]? {
         if key == .escape || key == .control("c") { return [.close] }
-        guard let node, let action = items(in: state).first(where: { $0.keys == [key] })?.action
-        else { return [.close, .resend(key)] }
-        return [.close, .triggerAt(node, action)]
+        guard let node, items(in: state).contains(where: { $0.keys.first == key }) else {
+            return [.close, .resend(key)]
+        }
+        return [.close, .click(.cluster(.node(node))), .resend(key)]
     }
 
     func handle(mouse event: MouseEvent, in state: ScreenState) -> [Effect]? {

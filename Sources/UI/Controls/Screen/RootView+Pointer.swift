@@ -17,6 +17,17 @@ extension RootView {
         return buffer
     }
 
+    /// What a key, a button or a list offers under the pointer; nil leaves the key to the modes.
+    package func click(by key: Key) -> Click? {
+        guard case .mouse(let event) = key, event.isClick else { return nil }
+        let offered: Click? = clickableFrame.click(at: event.point)
+        guard event.kind == .doubleClick else { return offered }
+        // A double click must neither hit what its first half has uncovered, nor crash two nodes.
+        guard offered == state.input.lastClick else { return .ignored }
+        guard case .keys(let keys) = offered else { return offered }
+        return state.preferences.keyMap.repeats(keys) ? offered : .ignored
+    }
+
     /// Whether a click at `point` does more than move the focus or close something.
     package func isClickable(_ point: Point) -> Bool {
         if let click = clickableFrame.click(at: point) { return click != .ignored }
