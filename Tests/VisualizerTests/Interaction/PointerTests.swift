@@ -89,7 +89,8 @@ struct PointerTests {
             var model: Model = start
             let place: Point = try #require(point(of: text, in: model))
             for kind in kinds { model.mouse(kind, at: place) }
-            return "\(model.world.digest) \(model.modes.all.count) \(model.hasQuit)"
+            let isRefused: Bool = model.input.notice?.isError == true
+            return "\(model.world.digest) \(model.modes.all.count) \(model.hasQuit) \(isRefused)"
         }
         var (busy, noticed) = (model(), model())
         busy.perform("propose n1 put x 1")
@@ -100,7 +101,8 @@ struct PointerTests {
             try after(double, on: "s step", in: busy)
                 == after([.click, .click], on: "s step", in: busy))
         #expect(
-            try after(double, on: "x crash", in: busy) == after([.click], on: "x crash", in: busy))
+            try after(double, on: "x crash", in: model())
+                == after([.click], on: "x crash", in: model()))
         #expect(
             try after(double, on: "notice", in: noticed)
                 == after([.click], on: "notice", in: noticed))
