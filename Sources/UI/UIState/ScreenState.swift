@@ -45,23 +45,23 @@ package struct ScreenState: Sendable {
         l10n.names = setup.displayNames
     }
 
-    // MARK: The session, borrowed rather than copied
+    // MARK: The session
 
     package var runner: SessionRunner {
-        _read { yield player.runner }
+        get { player.runner }
         _modify { yield &player.runner }
     }
 
     package var playback: Playback {
-        _read { yield player.playback }
+        get { player.playback }
         _modify { yield &player.playback }
     }
 
-    package var history: History { _read { yield player.history } }
-    package var world: Simulation { _read { yield player.world } }
+    package var history: History { player.history }
+    package var world: Simulation { player.world }
     package var chrome: Chrome { preferences.chrome }
-    package var latest: EventList { _read { yield player.latest } }
-    package var timeline: Timeline { _read { yield player.timeline } }
+    package var latest: EventList { player.latest }
+    package var timeline: Timeline { player.timeline }
 }
 
 /// What the layout and the modes need to know about the modes that are open.

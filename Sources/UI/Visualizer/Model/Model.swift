@@ -109,58 +109,61 @@ package struct Model: Sendable {
         state.setCatalog(old.l10n.catalog)
     }
 
-    // MARK: The commonest parts of the state, borrowed rather than copied
+    // MARK: The commonest parts of the state
 
-    package var world: Simulation { _read { yield state.player.world } }
-    package var history: History { _read { yield state.player.history } }
+    // These have `get`, not `_read`. In a release build, Swift 6.3 frees what `_read` has yielded
+    // too early in an expression such as `lessonState.presentation?.isBehind(history.place)`.
+
+    package var world: Simulation { state.player.world }
+    package var history: History { state.player.history }
 
     package var player: Player {
-        _read { yield state.player }
+        get { state.player }
         _modify { yield &state.player }
     }
 
     package var runner: SessionRunner {
-        _read { yield state.runner }
+        get { state.runner }
         _modify { yield &state.runner }
     }
 
     package var playback: Playback {
-        _read { yield state.playback }
+        get { state.playback }
         _modify { yield &state.playback }
     }
 
     package var l10n: Localizer {
-        _read { yield state.l10n }
+        get { state.l10n }
         _modify { yield &state.l10n }
     }
 
     package var selection: Selection {
-        _read { yield state.selection }
+        get { state.selection }
         _modify { yield &state.selection }
     }
 
     package var lessonState: LessonState {
-        _read { yield state.lessonState }
+        get { state.lessonState }
         _modify { yield &state.lessonState }
     }
 
     package var preferences: Preferences {
-        _read { yield state.preferences }
+        get { state.preferences }
         _modify { yield &state.preferences }
     }
 
     package var input: InputState {
-        _read { yield state.input }
+        get { state.input }
         _modify { yield &state.input }
     }
 
     package var size: Size {
-        _read { yield state.size }
+        get { state.size }
         _modify { yield &state.size }
     }
 
     package var glyphs: Glyphs {
-        _read { yield state.glyphs }
+        get { state.glyphs }
         _modify { yield &state.glyphs }
     }
 
