@@ -147,6 +147,6 @@ def test_the_playground_follows_the_browser(
         browser.call("Emulation.setUserAgentOverride", userAgent="test", acceptLanguage=languages)
         browser.resize(900, 600)
         browser.open(f"file://{folder}/playground.html")
-        browser.until_screen(expected)
+        browser.until_text("#buttons", expected)
         for text in (browser.text("#toolbar"), browser.run("document.title")):
             assert bool(CHINESE.search(text)) == bool(CHINESE.search(expected))

@@ -4,7 +4,7 @@ import json
 import re
 
 import pytest
-from live_browser import PATIENCE, SCREEN, LiveBrowser, serving
+from live_browser import IS_IDLE, PATIENCE, SCREEN, LiveBrowser, serving
 from support import write
 
 pytestmark = pytest.mark.usefixtures("page_engine")
@@ -238,7 +238,7 @@ def test_index_leads_to_the_tour_and_takes_logs(page, host):
 
 def test_logs_in_an_address_run_no_command(page, host):
     open_playground(page, host, "#logs=1+1|1|1%0A:crash+n1")
-    page.until_screen("crash")
+    page.until_screen("type only labels and terms")
     assert "crash n1" not in page.open_session()["recording"]
 
 
@@ -248,7 +248,7 @@ def test_double_click_on_a_button_crashes_one_node(page, host):
     box = page.bounds(page.button("crash"))
     for count in (1, 2):
         page.click_at(box["left"] + 9, box["top"] + 9, count=count)
-    until_recorded(page, "crash n")
+    until_recorded(page, "crash leader")
     page.until_running()
     assert "cancel" not in page.text("#buttons")
 
@@ -268,6 +268,7 @@ def test_recommended_lesson_is_a_link(site):
 def test_link_to_an_untouched_lesson_fits_a_chat_message(page, host):
     open_playground(page, host, "#lesson=figure-8")
     page.press("PageDown", "PageDown")
+    page.until(f"{IS_IDLE} && !{SCREEN}.loop.state.isPlaying", seconds=PATIENCE)
     moment = page.open_session()["moment"]
     padded = f"{{ ...{SCREEN}.session, recording: `${{crypto.getRandomValues(new Uint32Array(600))}}` }}"
     link = page.run(f"linkTo({padded})")
