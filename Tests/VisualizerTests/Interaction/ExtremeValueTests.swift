@@ -2,8 +2,8 @@ import RaftSim
 import TestSupport
 import Testing
 
-@testable import LinearUI
 @testable import Controls
+@testable import LinearUI
 @testable import Panes
 @testable import SideViews
 @testable import UIState

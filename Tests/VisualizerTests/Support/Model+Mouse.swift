@@ -8,7 +8,7 @@ extension Model {
         handle(.mouse(MouseEvent(kind, at: point)))
     }
 
-    /// Uses the mouse where the screen shows a text.
+    /// Uses the mouse where the screen shows these words.
     mutating func mouse(
         _ kind: MouseEvent.Kind, on text: String, sourceLocation: SourceLocation = #_sourceLocation
     ) throws {

@@ -4,8 +4,8 @@ import TerminalUI
 import TestSupport
 import Testing
 
-@testable import LinearUI
 @testable import Controls
+@testable import LinearUI
 @testable import Panes
 @testable import SideViews
 @testable import UIState

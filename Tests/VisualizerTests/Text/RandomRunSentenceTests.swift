@@ -5,8 +5,8 @@ import TerminalUI
 import TestSupport
 import Testing
 
-@testable import LinearUI
 @testable import Controls
+@testable import LinearUI
 @testable import Panes
 @testable import UIState
 @testable import Visualizer

@@ -3,8 +3,8 @@ import Narrators
 import RaftSim
 import Testing
 
-@testable import LinearUI
 @testable import Controls
+@testable import LinearUI
 @testable import Panes
 @testable import UIState
 @testable import Visualizer

@@ -3,8 +3,8 @@ import RaftSim
 import TerminalUI
 import Testing
 
-@testable import LinearUI
 @testable import Controls
+@testable import LinearUI
 @testable import Panes
 @testable import SideViews
 @testable import UIState

@@ -15,7 +15,8 @@ struct PromptView: View, StateLocalizing {
         let notice = state.input.notice.flatMap { $0.isError ? $0.text : nil }
         let buttons: StyledLine = buttons
         let buttonColumns: Int = buttons.width(buffer.glyphs)
-        let (columns, glyphs) = (rect.width - 2 - buttonColumns, buffer.glyphs)
+        let columns: Int = rect.width - 2 - buttonColumns
+        let glyphs: Glyphs = buffer.glyphs
         // An error ends with what to type instead, so it wraps.
         let lines =
             notice.map { TextMetrics.wrap($0, columns: columns, glyphs: glyphs) }

@@ -25,8 +25,8 @@ extension ScreenBuffer {
         clickAreas.last { $0.rect.contains(point) }?.click
     }
 
-    /// Offers keys where a text that is already drawn names them. Each language words such a text
-    /// in its own way, but keeps the name.
+    /// Makes a key's name clickable in a sentence that is already drawn. Each language words the
+    /// sentence in its own way, but keeps the name.
     /// - Parameter withLabel: whether the words after the name, up to a gap, belong to it.
     package mutating func offer(_ keys: [Key], named name: String, in rect: Rect, withLabel: Bool) {
         guard keepsClicks else { return }

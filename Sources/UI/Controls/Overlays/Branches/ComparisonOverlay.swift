@@ -105,10 +105,8 @@ package struct ComparisonOverlay: Overlay {
 
     package func hints(in state: ScreenState) -> Hints? {
         let l10n: Localizer = state.l10n
-        let (step, back) = (
-            KeyHint(.character("s"), l10n.say("button.stepBoth")),
-            KeyHint(.character("S"), ActionFormatter(l10n).hint(.stepBack))
-        )
+        let step = KeyHint(.character("s"), l10n.say("button.stepBoth"))
+        let back = KeyHint(.character("S"), ActionFormatter(l10n).hint(.stepBack))
         let why = KeyHint(.character("w"), ActionFormatter(l10n).hint(.why))
         let details = KeyHint(.down, l10n.say("button.details"))
         guard !state.isOnScript else {
